@@ -7,7 +7,7 @@ import { ROOT } from './setup/paths.mjs';
 import { say } from './setup/report.mjs';
 
 /** Licences that are allowed in a program under MIT. Others need a decision. */
-const SHIPPED = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0'];
+const SHIPPED = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', '0BSD', 'BlueOak-1.0.0', 'Python-2.0', 'OFL-1.1'];
 /** Development tools. They don't ship. */
 const TOOLS = [...SHIPPED, 'MPL-2.0', 'CC-BY-4.0', 'WTFPL'];
 /** Packages whose manifest has no valid licence field. Their LICENSE files were read. */

@@ -2,6 +2,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { LANGUAGES, setLanguage } from '../messages';
 import { Assistant } from './Assistant';
+import '@fontsource-variable/inter/index.css';
 import '../common/tokens.css';
 import '../common/base.css';
 import './assistant.css';

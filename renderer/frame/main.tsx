@@ -9,6 +9,7 @@ import { loadTill } from '../sell/tillMemory';
 import { App } from './App';
 import { CrashScreen } from './CrashScreen';
 import { Notice } from './Notice';
+import '@fontsource-variable/inter/index.css';
 import '../common/tokens.css';
 import '../common/base.css';
 import '../common/dialog.css';
@@ -41,7 +42,9 @@ async function start(): Promise<void> {
   // Without the preload script the page can't do anything.
   if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
-  const [first] = await Promise.all([unwrap(bridge.view()).catch(() => null), loadSettings(), loadTill()]);
+  // Text would move if the font came after it.
+  const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
+  const [first] = await Promise.all([unwrap(bridge.view()).catch(() => null), loadSettings(), loadTill(), font]);
   clearTimeout(loading);
   catchScans();
   root.render(
