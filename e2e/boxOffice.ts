@@ -33,7 +33,7 @@ export interface Priced {
 export interface Order {
   readonly lines: readonly Line[];
   readonly pay: 'cash' | 'card' | 'free';
-  /** Cash given in cents. Default: the exact amount. */
+  /** Cash received in cents. Default: the exact amount. */
   readonly given?: number;
 }
 
@@ -144,7 +144,7 @@ export async function printTo(page: Page, printer: string): Promise<void> {
   await go(page, 'Printing');
   const choice = page.getByTestId('printer').filter({ hasText: printer });
   await choice.getByRole('button').click();
-  await expect(choice.getByRole('button', { name: 'Prints here' })).toBeVisible();
+  await expect(choice.getByRole('button', { name: 'Selected' })).toBeVisible();
 }
 
 /** Types an amount into the dialog, as on a till. */
@@ -175,11 +175,11 @@ export async function fillCart(page: Page, order: Order): Promise<void> {
 
 async function putDown(page: Page, given: number, total: number): Promise<void> {
   if (likelyCash(total, 'USD', NOTES_SHOWN).includes(given)) {
-    await page.getByRole('button', { name: `${dollars(given)} given` }).click();
+    await page.getByRole('button', { name: `${dollars(given)} received` }).click();
   } else {
-    await page.getByRole('button', { name: 'Another amount' }).click();
+    await page.getByRole('button', { name: 'Other amount' }).click();
     await typeCents(page, given);
-    await page.getByRole('button', { name: 'Take it' }).click();
+    await page.getByRole('button', { name: 'Apply' }).click();
   }
   await expect(page.locator('.till-change')).toHaveText(`Change ${dollars(given - total)}`);
 }
@@ -273,7 +273,7 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
 
 /** Opens the list of unfinished sales. */
 export async function look(page: Page) {
-  await page.getByRole('button', { name: 'Look', exact: true }).click();
+  await page.getByRole('button', { name: 'View', exact: true }).click();
   return page.getByRole('dialog', { name: 'Messages' });
 }
 
@@ -289,7 +289,7 @@ export async function printOpen(page: Page, open: Locator, sale: string): Promis
 
 /** Closes the list, which must be empty. */
 export async function closeFinished(open: Locator): Promise<void> {
-  await expect(open).toContainText('Everything is finished', { timeout: SLOW_MS });
+  await expect(open).toContainText('All done', { timeout: SLOW_MS });
   await open.getByRole('button', { name: 'Close' }).click();
 }
 

@@ -66,7 +66,7 @@ export async function signOut(page: Page, name: string): Promise<void> {
 /** Signs in or unlocks the screen, by keyboard. */
 export async function signIn(page: Page, name: string, pin: string): Promise<void> {
   await page.getByRole('button', { name, exact: true }).click();
-  await page.getByLabel(`PIN of ${name}`).fill(pin);
+  await page.getByLabel(`PIN for ${name}`).fill(pin);
   await page.keyboard.press('Enter');
 }
 
@@ -79,7 +79,7 @@ export async function addClerk(page: Page, name: string, pin: string, may: reado
   for (const permission of may) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
   await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId('clerk-result')).toContainText(`${name} is saved`);
+  await expect(page.getByTestId('clerk-result')).toContainText(`${name} was saved`);
 }
 
 /** Resizes the window and waits until the page has noticed. */

@@ -107,14 +107,14 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
   await page.keyboard.press('1');
   await expect(page.locator('.till-amount')).toHaveText('12,500 BHD');
-  await expect(page.getByRole('button', { name: 'Genau' })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
   await expect(page.locator('.till-change')).toHaveCount(0);
 
   await tab('Programm');
   await shown('events');
   await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
   await expect(page.getByRole('textbox', { name: 'Preis der Kategorie 1' })).toHaveValue('12,500');
-  await page.getByLabel('Karten insgesamt').fill('1');
+  await page.getByLabel('Tickets insgesamt').fill('1');
   await page.getByRole('button', { name: 'Speichern' }).click();
   await expect(page.getByRole('dialog').getByRole('alert')).toBeInViewport({ ratio: 0.9 });
 });

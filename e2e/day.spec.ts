@@ -267,7 +267,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const order = { lines: [line(MATCH, 'Adult', 2)], pay: 'cash' } as const;
     day.book(3, order, await sellAndPrint(page(3), order));
     await go(page(3), 'Holds');
-    await held.getByRole('button', { name: 'Release the tickets of Smith' }).click();
+    await held.getByRole('button', { name: 'Release the hold for Smith' }).click();
     await expect(held).toBeHidden({ timeout: SLOW_MS });
   });
 
@@ -324,11 +324,11 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const [copy] = (await pdfsIn(day.folder(3))).filter((file) => file.includes(`-sale-${reprinted}-`));
     const code = await scannedFrom(copy!, `${cluster.folder}/scanner`);
     await go(page(3), 'Gate');
-    await expect(await scan(page(3), code)).toContainText('Let in');
+    await expect(await scan(page(3), code)).toContainText('Checked in');
     await picture(3, 'gate');
     await go(page(1), 'Gate');
     const second = await scan(page(1), code);
-    await expect(second).toContainText('Used before');
+    await expect(second).toContainText('Already used');
     await expect(second).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
     await expect(await scan(page(1), await scannedFrom(voidedPaper, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
   });

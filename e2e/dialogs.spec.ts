@@ -55,13 +55,13 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await look('shift-open');
   await put('Cancel');
   await openShift(page, 10_000);
-  await button('Put cash in').click();
+  await button('Pay in').click();
   await look('cash-in');
   await put('Cancel');
-  await button('Take cash out').click();
+  await button('Pay out').click();
   await typeAmount(page, 'Amount', 90_000);
-  await dialog.getByLabel('Why').fill('to the safe');
-  await dialog.getByRole('button', { name: 'Take out' }).click();
+  await dialog.getByLabel('Reason').fill('to the safe');
+  await dialog.getByRole('button', { name: 'Confirm' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
   await code(dialog, 'drawer_short');
   await look('cash-out-refused');
@@ -73,10 +73,10 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await go(page, 'Sell');
   await page.locator('.event', { hasText: 'UCLA' }).click();
   await button('2').click();
-  await button('Another amount').click();
+  await button('Other amount').click();
   await look('cash-given');
-  await typeAmount(page, 'Cash given', 20_000);
-  await put('Take it');
+  await typeAmount(page, 'Cash received', 20_000);
+  await put('Apply');
   await page.locator('.sell-button').click();
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await look('print');
@@ -103,7 +103,7 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await go(page, 'Sell');
   await sell(page, 1, 'UCLA');
   await put('Later');
-  await button('Look').click();
+  await button('View').click();
   await look('open-sales');
   await put('Close');
 
@@ -136,7 +136,7 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await dialog.getByLabel('PIN, 4 to 12 digits').focus();
   await look('clerk-new');
   await put('Cancel');
-  await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Let in']);
+  await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
 
   await go(page, 'Kiosks');
   await button('Remove kiosk 1').click();
@@ -152,7 +152,7 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   const own = await app.firstWindow();
   await own.evaluate(() => Promise.all(Array.from({ length: 8 }, () => window.kiosk.execute({ op: 'buy', items: [{ n: 1 }] }))));
   await page
-    .getByRole('button', { name: /^All \d+ commands of slot/ })
+    .getByRole('button', { name: /^All \d+ commands in slot/ })
     .first()
     .click();
   await look('log-entry');
@@ -188,7 +188,7 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await put('Keep the sale');
   await chip(page, 'Tom Fischer').click();
   await dialog.getByRole('button', { name: /^Lock the screen/ }).click();
-  await expect(page.getByText('The cart of Tom Fischer is kept.')).toBeVisible();
+  await expect(page.getByText('Tom Fischer’s cart is saved.')).toBeVisible();
   await look('locked');
 });
 
@@ -201,7 +201,7 @@ async function gate(page: Page, look: (name: string) => Promise<void>): Promise<
     const documents = await window.kiosk.tickets(sale?.sale ?? '');
     return { code: documents.ok ? documents.value[0]!.code : '', event: sale?.items[0]?.event ?? '' };
   });
-  const events = page.getByLabel('This gate lets in');
+  const events = page.getByLabel('Entry for');
   const other = (await events.locator('option').evaluateAll((all) => all.map((one) => (one as HTMLOptionElement).value))).find(
     (id) => id !== '' && id !== event,
   );

@@ -32,7 +32,7 @@ test('the next event is sold first, and a past one only after a manager has reop
     await page.screenshot({ path: info.outputPath('events.png') });
     await expect(page.getByTestId('event-november')).toBeHidden();
     await page.getByText('Past events (1)').click();
-    await page.getByRole('button', { name: 'Change Last match' }).click();
+    await page.getByRole('button', { name: 'Edit Last match' }).click();
     await page.screenshot({ path: info.outputPath('dialog.png') });
     await resize(app, page, 1024, 600);
     await page.screenshot({ path: info.outputPath('dialog-small.png') });

@@ -136,7 +136,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await drop(page, 'a letter to my aunt');
   await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
   await drop(page, await readFile(machine.file, 'utf8'));
-  await expect(page.getByRole('heading', { name: 'The code of kiosk 1, Kiosk 1' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Code for kiosk 1, Kiosk 1' })).toBeVisible();
   await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAAA');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert')).toContainText('The code does not open the file');
@@ -295,12 +295,12 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await page.evaluate(() => window.kiosk.view());
   expect(await state()).toEqual(locked);
   // The site has no clerks yet, so closing needs no PIN.
-  const leave = page.getByRole('button', { name: 'Leave', exact: true }).first();
-  const dialog = page.getByRole('dialog', { name: 'Leave this kiosk?' });
+  const leave = page.getByRole('button', { name: 'Exit', exact: true }).first();
+  const dialog = page.getByRole('dialog', { name: 'Exit this kiosk?' });
   const focus = () => page.evaluate(() => document.activeElement?.className);
   await leave.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
-  await dialog.getByRole('button', { name: 'Stay' }).click();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await createManager(page, { id: 'mia', name: 'Mia', pin: '1111' });
   await leave.click();
   await expect.poll(focus).toBe('pin-input');

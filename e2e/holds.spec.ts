@@ -19,10 +19,10 @@ alone('held tickets are sold to whoever they are held for', async ({ one }, info
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('Smith');
-  await dialog.getByLabel('How many').fill('6');
+  await dialog.getByLabel('Quantity').fill('6');
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('5');
-  await dialog.getByLabel('How many').fill('5');
+  await dialog.getByLabel('Quantity').fill('5');
   await tidy(page, 'hold');
   await cleanInThemes(page, 'hold');
   await page.screenshot({ path: info.outputPath('hold.png') });
@@ -48,7 +48,7 @@ alone('held tickets are sold to whoever they are held for', async ({ one }, info
 
   await go(page, 'Holds');
   await expect(row).toContainText('3 tickets');
-  await row.getByRole('button', { name: 'Release the tickets of Smith' }).click();
+  await row.getByRole('button', { name: 'Release the hold for Smith' }).click();
   await expect(row).toBeHidden();
   await go(page, 'Sell');
   await expect(page.locator('.event', { hasText: 'match' })).toContainText('3');

@@ -68,21 +68,21 @@ alone('everything works by keyboard: the focus is visible, stays in dialogs, and
   await keys.fill('Float', '10000');
   await keys.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
-  await keys.use('Put cash in');
-  await keys.fill('Why', 'change');
+  await keys.use('Pay in');
+  await keys.fill('Reason', 'change');
   await keys.fill('Amount', '2000');
   await send();
-  await keys.at('Put cash in');
+  await keys.at('Pay in');
   await keys.use('PDF');
   await expect(page.getByText('Saved as')).toBeVisible();
 
   // A sale with change, its tickets, a copy, and its void.
   await keys.use('Sell');
-  await keys.use('Another amount');
-  await keys.at('Cash given');
-  await keys.round('Cash given');
+  await keys.use('Other amount');
+  await keys.at('Cash received');
+  await keys.round('Cash received');
   await leave();
-  await keys.at('Another amount');
+  await keys.at('Other amount');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await keys.press('Enter');
   await keys.type('5000');
@@ -138,21 +138,21 @@ alone('everything works by keyboard: the focus is visible, stays in dialogs, and
   await keys.press('Space');
   await keys.fill('PIN, 4 to 12 digits', '2222');
   await send();
-  await keys.use('Change Tom');
+  await keys.use('Edit Tom');
   await expect(dialog.getByRole('checkbox', { name: 'Refund sales' })).toBeChecked();
-  await keys.round('Change Tom');
+  await keys.round('Edit Tom');
   await leave();
-  await keys.at('Change Tom');
+  await keys.at('Edit Tom');
 
   // The gate, with a scanner.
   await keys.use('Gate');
   await keys.at('Scan a ticket');
   await keys.type('4006381333931');
   await keys.press('Enter');
-  await expect(page.getByTestId('verdict')).toContainText('Not a ticket of this site');
-  await keys.to('Let in');
+  await expect(page.getByTestId('verdict')).toContainText('Not a ticket for this site');
+  await keys.to('Check in');
   await keys.press('ArrowRight');
-  await expect(page.getByRole('radio', { name: 'Only check' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: 'Verify only' })).toBeChecked();
 
   // Kiosks.
   await keys.use('Kiosks');
@@ -194,17 +194,17 @@ alone('everything works by keyboard: the focus is visible, stays in dialogs, and
   await keys.use(/^Sign out/);
   await expect(page.getByRole('heading', { name: 'Who is selling?' })).toBeVisible();
   await keys.use('Tom');
-  await keys.at('PIN of Tom');
+  await keys.at('PIN for Tom');
   await keys.type('0000');
   await keys.press('Enter');
   await expect(page.getByTestId('sign-in-failure')).toBeVisible();
-  await keys.at('PIN of Tom');
+  await keys.at('PIN for Tom');
   await keys.type('2222');
   await keys.press('Enter');
   await expect(chip(page, 'Tom')).toBeVisible();
   await keys.use(/^Tom: shift/);
   await keys.use(/^Lock the screen/);
-  await keys.at('PIN of Tom');
+  await keys.at('PIN for Tom');
   await keys.type('2222');
   await keys.press('Enter');
   await expect(chip(page, 'Tom')).toBeVisible();

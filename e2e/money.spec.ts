@@ -51,7 +51,7 @@ alone('a new price is confirmed by the clerk, and cash is rounded', async ({ one
   await expect(page.locator('.categories')).toContainText('12.53');
   await page.keyboard.press('1');
   await expect(page.locator('#sell-why')).toContainText('In cash CHF\u00a012.55');
-  await page.getByRole('button', { name: 'CHF\u00a020.00 given' }).click();
+  await page.getByRole('button', { name: 'CHF\u00a020.00 received' }).click();
   await expect(page.locator('#sell-why')).toContainText('7.45');
   await page.screenshot({ path: info.outputPath('rounded.png') });
   await sell.click();
@@ -59,7 +59,7 @@ alone('a new price is confirmed by the clerk, and cash is rounded', async ({ one
   await page.getByRole('button', { name: 'Later' }).click();
   await go(page, 'Shift');
   const report = page.getByTestId('shift-report');
-  await expect(report).toContainText('Rounding of cashCHF\u00a00.02');
+  await expect(report).toContainText('Cash roundingCHF\u00a00.02');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
   await page.screenshot({ path: info.outputPath('report.png') });
 });

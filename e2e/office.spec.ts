@@ -39,17 +39,17 @@ alone('first start: a manager, a shift, cash with change, a lock that keeps the 
   await openShift(page, 10_000);
   await go(page, 'Sell');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  await page.getByRole('button', { name: '$30.00 given' }).click();
+  await page.getByRole('button', { name: '$30.00 received' }).click();
   await expect(page.getByText('Change $6.00')).toBeVisible();
 
   // The cart survives a lock and a reload.
   await chip(page, 'Maria').click();
   await page.getByRole('button', { name: /^Lock the screen/ }).click();
-  await expect(page.getByText('The cart of Maria is kept.')).toBeVisible();
-  await page.getByLabel('PIN of Maria').fill('9999');
+  await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+  await page.getByLabel('PIN for Maria').fill('9999');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
-  await page.getByLabel('PIN of Maria').fill('4711');
+  await page.getByLabel('PIN for Maria').fill('4711');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // Install it before the page loads: this clock could not stop an older timer.
@@ -65,14 +65,14 @@ alone('first start: a manager, a shift, cash with change, a lock that keeps the 
   await page.clock.fastForward('04:30');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await page.clock.fastForward('00:30');
-  await expect(page.getByText('The cart of Maria is kept.')).toBeVisible();
-  await page.getByLabel('PIN of Maria').fill('4711');
+  await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+  await page.getByLabel('PIN for Maria').fill('4711');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // The simulated clock is minutes ahead. Shortly before midnight, reports would show the next day.
   await page.clock.setSystemTime(Date.now());
 
-  await page.getByRole('button', { name: '$30.00 given' }).click();
+  await page.getByRole('button', { name: '$30.00 received' }).click();
   await page.locator('.sell-button').click();
   await expect(page.getByTestId('change-due')).toContainText('$6.00');
   await page.getByRole('button', { name: 'Later' }).click();
@@ -88,10 +88,10 @@ alone('first start: a manager, a shift, cash with change, a lock that keeps the 
   await page.getByRole('button', { name: 'Later' }).click();
 
   await go(page, 'Shift');
-  await page.getByRole('button', { name: 'Take cash out' }).click();
-  await page.getByLabel('Why').fill('to the safe');
+  await page.getByRole('button', { name: 'Pay out' }).click();
+  await page.getByLabel('Reason').fill('to the safe');
   await typeAmount(page, 'Amount', 5_000);
-  await page.getByRole('dialog').getByRole('button', { name: 'Take out' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Confirm' }).click();
   await expect(page.getByTestId('shift-report')).toContainText('-$50.00');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$74.00');
   await page.getByRole('button', { name: 'Count and close' }).click();
@@ -210,8 +210,8 @@ alone('the screen is locked after a long sleep, and the cart is kept', async ({ 
   const wake = () => app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
   const cart = page.getByTestId('cart');
   const open = async () => {
-    await expect(page.getByText('The cart of Maria is kept.')).toBeVisible();
-    await page.getByLabel('PIN of Maria').fill('4711');
+    await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
+    await page.getByLabel('PIN for Maria').fill('4711');
     await page.keyboard.press('Enter');
     await expect(cart).toContainText('2 × Adult');
   };
@@ -342,7 +342,7 @@ alone('a barcode scanned into an amount, a text or a PIN types nothing, and its 
   await ignores(amount, '10000');
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
-  await page.getByRole('button', { name: 'Put cash in' }).click();
+  await page.getByRole('button', { name: 'Pay in' }).click();
   for (const key of ['5', '00']) await dialog.getByRole('button', { name: key, exact: true }).click();
   await dialog.getByRole('textbox').fill('coins');
   await ignores(dialog.getByRole('textbox'), 'coins');
@@ -356,14 +356,14 @@ alone('a barcode scanned into an amount, a text or a PIN types nothing, and its 
   await page.keyboard.press('Escape');
   await go(page, 'Sell');
   await page.getByRole('button', { name: '1', exact: true }).click();
-  await page.getByRole('button', { name: 'Another amount' }).click();
+  await page.getByRole('button', { name: 'Other amount' }).click();
   await ignores(amount, '0');
   await page.keyboard.press('Escape');
   await chip(page, 'Maria').click();
   await dialog.getByRole('button', { name: /^Lock the screen/ }).click();
-  await page.getByLabel('PIN of Maria').focus();
+  await page.getByLabel('PIN for Maria').focus();
   await scanInGerman(page, '4006381333931');
-  await expect(page.getByLabel('PIN of Maria')).toHaveValue('');
+  await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });
 
@@ -389,15 +389,15 @@ alone('the gate admits a ticket once, says when that was, and recognises invalid
     await page.keyboard.type(text);
     await page.keyboard.press('Enter');
   };
-  await page.getByText('Only check').click();
+  await page.getByText('Verify only').click();
   await scan(code);
   await expect(verdict).toContainText('Valid ticket');
-  await page.getByText('Let in', { exact: true }).click();
+  await page.getByText('Check in', { exact: true }).click();
   await scanInGerman(page, code);
-  await expect(verdict).toContainText('Let in');
+  await expect(verdict).toContainText('Checked in');
   await expect(verdict).toHaveAttribute('data-tone', 'good');
   await scan(code);
-  await expect(verdict).toContainText('Used before');
+  await expect(verdict).toContainText('Already used');
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
   // Signed with a stolen kiosk's key: everything is valid except the sale's secret.
@@ -408,15 +408,15 @@ alone('the gate admits a ticket once, says when that was, and recognises invalid
   await scan(ticketCode({ ...read.ticket, secret: 1 }, key.value));
   await expect(verdict).toContainText('This ticket is forged');
   await scan('4006381333931');
-  await expect(verdict).toContainText('Not a ticket of this site');
+  await expect(verdict).toContainText('Not a ticket for this site');
   await expect(verdict).toContainText('Kiosk 1 · code code_unreadable');
   // After a touch elsewhere, the scan still goes into the field.
   await page.getByTestId('verdict').click();
   await scan(code);
-  await expect(verdict).toContainText('Used before');
+  await expect(verdict).toContainText('Already used');
   // The code also finds its sale after any touch, even on a list of filters.
   await go(page, 'Sales');
-  await page.getByLabel('When').selectOption('All');
+  await page.getByLabel('Time').selectOption('All');
   await page.getByRole('combobox', { name: 'Event' }).focus();
   await scan(code);
   const details = page.getByTestId('sale-details');
@@ -424,22 +424,22 @@ alone('the gate admits a ticket once, says when that was, and recognises invalid
   // A gate for another event refuses it, also after a restart of the window.
   await go(page, 'Gate');
   await expect(page.getByTestId('gate-events')).toContainText('match');
-  await page.getByLabel('This gate lets in').selectOption('final');
+  await page.getByLabel('Entry for').selectOption('final');
   await page.reload();
   await go(page, 'Gate');
   await expect(page.getByRole('textbox', { name: 'Scan a ticket' })).toBeFocused();
   await scan(code);
-  await expect(verdict).toContainText('Other event');
-  await page.getByLabel('This gate lets in').selectOption('Today’s events');
+  await expect(verdict).toContainText('Wrong event');
+  await page.getByLabel('Entry for').selectOption('Today’s events');
   await scan(code);
-  await expect(verdict).toContainText('Used before');
+  await expect(verdict).toContainText('Already used');
   // A wrong scan is undone; the ticket is good again.
   await expect(page.getByTestId('gate-events')).toContainText('1 inside');
-  await page.getByRole('button', { name: 'Undo the scan' }).click();
+  await page.getByRole('button', { name: 'Undo scan' }).click();
   await expect(verdict).toContainText('Undone');
   await expect(page.getByTestId('gate-events')).not.toContainText('1 inside');
   await scan(code);
-  await expect(verdict).toContainText('Let in');
+  await expect(verdict).toContainText('Checked in');
   await go(page, 'Sales');
   await scan(code);
   // Void it by hand. The gate then says when and where.
@@ -460,7 +460,7 @@ alone('events are created, changed and closed, but never reduced below the sold 
   await page.locator('.sell-button').click();
   await page.getByRole('button', { name: 'Later' }).click();
   await go(page, 'Events');
-  await page.getByRole('button', { name: 'Change final' }).click();
+  await page.getByRole('button', { name: 'Edit final' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total tickets').fill('5');
   await dialog.getByRole('button', { name: 'Save' }).click();
@@ -471,7 +471,7 @@ alone('events are created, changed and closed, but never reduced below the sold 
   await dialog.getByLabel('Name of category 2').fill('Child');
   await dialog.getByLabel('Price of category 2').fill('0');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId('event-result')).toContainText('final is saved');
+  await expect(page.getByTestId('event-result')).toContainText('final was saved');
   await expect(page.getByTestId('event-final')).toContainText('6 of 8 sold');
   await page.getByRole('button', { name: 'Close match' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();

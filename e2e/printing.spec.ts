@@ -33,7 +33,7 @@ const printButton = (page: Page) => dialog(page).getByRole('button', { name: 'Pr
 async function useFront(page: Page): Promise<void> {
   await go(page, 'Printing');
   const front = page.getByTestId('printer').filter({ hasText: 'The front printer' });
-  await expect(front.getByRole('button', { name: 'Prints here' })).toBeVisible({ timeout: SLOW_MS });
+  await expect(front.getByRole('button', { name: 'Selected' })).toBeVisible({ timeout: SLOW_MS });
   await go(page, 'Sell');
 }
 
@@ -100,7 +100,7 @@ test('a page that was printed although the printer reported an error: "Already p
   const row = page.getByTestId('print-row').filter({ hasText: `Sale ${second}` });
   await expect(row).toHaveAttribute('data-state', 'failed');
   await row.getByRole('button', { name: 'Already printed' }).click();
-  await expect(page.getByText('Waiting for you')).toBeHidden();
+  await expect(page.getByText('Needs attention')).toBeHidden();
   await expect.poll(() => known(page, second)).toEqual([{ printed: [1], confirmed: [true] }]);
 
   // They are not printed, and no question is asked again, when the printer works again or the kiosk restarts.
@@ -113,7 +113,7 @@ test('a page that was printed although the printer reported an error: "Already p
   await dialog(again).getByRole('button', { name: 'Done' }).click();
   await expect(again.getByTestId('open-sales')).toBeHidden();
   await go(again, 'Printing');
-  await expect(again.getByText('Waiting for you')).toBeHidden();
+  await expect(again.getByText('Needs attention')).toBeHidden();
   expect(await paper(cups)).toEqual(['4']);
 });
 
@@ -184,7 +184,7 @@ test('a double tap sells once, prints once, and makes one copy', async ({ one, c
   await go(page, 'Printing');
   await cups.mode('ok');
   await bounce(page.getByTestId('print-row').first().getByRole('button', { name: 'Print a copy' }));
-  await expect(page.getByText('Waiting for you')).toBeHidden({ timeout: SLOW_MS });
+  await expect(page.getByText('Needs attention')).toBeHidden({ timeout: SLOW_MS });
   await expect(page.getByText('In progress')).toBeHidden({ timeout: SLOW_MS });
   expect(await paper(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1', '3 COPY 1']);
 });

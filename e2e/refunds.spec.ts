@@ -98,7 +98,7 @@ alone('a cancelled event lists what is left to refund, one sale after another', 
   });
   await ask(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
   await go(page, 'Events');
-  await page.getByRole('button', { name: 'Change match' }).click();
+  await page.getByRole('button', { name: 'Edit match' }).click();
   await tidy(page, 'event');
   await page.screenshot({ path: info.outputPath('event.png') });
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
@@ -136,7 +136,7 @@ alone('a category with a quota sells no more than that', async ({ one }, info) =
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
   await go(page, 'Events');
-  await page.getByRole('button', { name: 'Change match' }).click();
+  await page.getByRole('button', { name: 'Edit match' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Add a category' }).click();
   await dialog.getByLabel('Name of category 2').fill('Child');
@@ -171,7 +171,7 @@ alone('a drawer is counted before it is closed, and a difference asks once more'
   await dialog.getByRole('button', { name: '4', exact: true }).click();
   await expect(dialog).toContainText('Counted $80.00');
   await dialog.getByRole('button', { name: 'Close the shift' }).click();
-  await expect(dialog.getByRole('status')).toContainText('This is not what was expected.');
+  await expect(dialog.getByRole('status')).toContainText('The count doesn’t match the expected amount.');
   for (const [width, height] of [
     [1280, 800],
     [1024, 600],

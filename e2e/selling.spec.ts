@@ -95,7 +95,7 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
   await expect(page.getByText('this kiosk reaches 1 of 3 members')).toBeVisible();
   await page.getByRole('navigation').getByRole('button', { name: 'Kiosks' }).click();
-  await expect(page.getByTestId('kiosk-1')).toContainText(/Not linked, heard (just now|\d+ s ago)/);
+  await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
   for (const name of ['Remove kiosk 1', 'Make kiosk 1 the leader']) await expect(page.getByRole('button', { name })).toBeDisabled();

@@ -180,7 +180,7 @@ alone('three touches sell and print a ticket, the change is the largest on scree
   await go(page, 'Sell');
   const touch = async () => {
     await page.getByRole('button', { name: '1', exact: true }).click();
-    await page.getByRole('button', { name: '$20.00 given' }).click();
+    await page.getByRole('button', { name: '$20.00 received' }).click();
     await page.locator('.sell-button').click();
   };
   // The tickets are shown first, beside the change.

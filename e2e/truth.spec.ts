@@ -18,7 +18,7 @@ function strip(page: Page) {
 }
 
 async function look(page: Page) {
-  await page.getByRole('button', { name: 'Look', exact: true }).click();
+  await page.getByRole('button', { name: 'View', exact: true }).click();
   return page.getByRole('dialog', { name: 'Messages' });
 }
 
@@ -113,7 +113,7 @@ for (const seller of ['follower', 'leader'] as const) {
     await expect(print.getByTestId('print-job')).toContainText('Saved as');
     await print.getByRole('button', { name: 'Done' }).click();
     await row.getByRole('button', { name: 'OK' }).click();
-    await expect(dialog).toContainText('Everything is finished');
+    await expect(dialog).toContainText('All done');
     await dialog.getByRole('button', { name: 'Close' }).click();
     await expect(strip(page)).toBeHidden();
     await left(page, '95 of 100 left');
@@ -141,7 +141,7 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   await expect(row).toHaveAttribute('data-state', 'not_sold', { timeout: 30_000 });
   await expect(row).toContainText('nothing was sold');
   await row.getByRole('button', { name: 'OK' }).click();
-  await expect(dialog).toContainText('Everything is finished');
+  await expect(dialog).toContainText('All done');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await left(again, '100 of 100 left');
   expect(await sellAndDismiss(cluster.page(others[0]!), 4)).toBe('Tickets 1-4');
@@ -159,7 +159,7 @@ test('S22: a sale from before a restart can be cancelled in the list', async ({ 
   for (const id of others) cluster.signal(id, 'SIGCONT');
   await expect(row).toHaveAttribute('data-state', 'not_sold', { timeout: 30_000 });
   await page.keyboard.press('Escape');
-  await expect(strip(page)).toContainText('1 sale has an answer');
+  await expect(strip(page)).toContainText('1 sale is resolved');
   await left(page, '100 of 100 left');
 });
 
@@ -194,7 +194,7 @@ test('S23: unprinted tickets are offered again after a power cut, and are then p
   await print.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(print.getByTestId('print-job')).toContainText('Saved as');
   await print.getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toContainText('Everything is finished');
+  await expect(dialog).toContainText('All done');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await expect(strip(page)).toBeHidden();
   // At another kiosk, from the log. It says beforehand that these are copies.
@@ -239,7 +239,7 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
   await print(page).getByRole('button', { name: 'Print', exact: true }).click();
   await expect(print(page).getByTestId('print-job')).toContainText('Saved as');
   await print(page).getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toContainText('Everything is finished');
+  await expect(dialog).toContainText('All done');
   expect(await printedFiles(cluster, 1)).toHaveLength(1);
 });
 
@@ -256,7 +256,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await expect(first.locator('.dialog-warning')).toBeHidden();
   await cluster.close(1);
   const other = cluster.page(2);
-  await expect(strip(other)).toContainText('1 sale of a kiosk that is away is not printed', { timeout: 30_000 });
+  await expect(strip(other)).toContainText('1 sale from an offline kiosk is not printed', { timeout: 30_000 });
   await cluster.selling(2);
   const dialog = await look(other);
   await dialog.getByRole('button', { name: /Print sale/ }).click();
@@ -266,7 +266,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await expect(print(other).getByTestId('print-job')).toContainText('Saved as');
   await print(other).getByRole('button', { name: 'Done' }).click();
   // Confirmed in the log, so no kiosk asks about it any more.
-  await expect(dialog).toContainText('Everything is finished');
+  await expect(dialog).toContainText('All done');
   const { page } = await cluster.open(1);
   await cluster.selling(1);
   await expect(strip(page)).toBeHidden({ timeout: 30_000 });
@@ -285,10 +285,10 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'lost');
   await cluster.selling(3);
   const keys = new Keys(page);
-  await keys.use('Look');
+  await keys.use('View');
   await keys.use('Readmit kiosk 3');
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
-  await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 votes again. Members now: 1 2 3');
+  await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 can vote again. Members now: 1 2 3');
   await expect(page.getByText('This kiosk lost its data')).toBeHidden();
   await expect(cluster.page(1).getByTestId('kiosk-3')).toHaveAttribute('data-standing', 'member');
   // Its vote counts again: two of three can sell without kiosk 1.
@@ -306,7 +306,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await go(page, 'Kiosks');
   await new Keys(page).use(`Make kiosk ${next} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${next} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${next}`)).toContainText('leads');
+  await expect(page.getByTestId(`kiosk-${next}`).locator('.chip-leader')).toHaveText('leader');
   await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
   const question = page.getByRole('dialog', { name: `Remove kiosk ${leader} from the site?` });
   await question.getByRole('button', { name: 'Cancel' }).click();

@@ -199,7 +199,7 @@ test('the screen warns of a certificate that expires soon, until there is a new 
   await cluster.openAll([1, 2, 3]);
   await cluster.selling(1, 2);
   const notice = (kiosk: number) => cluster.page(kiosk).getByTestId('certificate');
-  await expect(notice(1)).toContainText(/ends on .*20\d\d/);
+  await expect(notice(1)).toContainText(/expires on .*20\d\d/);
   await expect(notice(1)).toContainText('Tell the operator');
   await expect(notice(2)).toBeHidden();
   await renew();

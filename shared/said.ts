@@ -59,12 +59,12 @@ export type JoiningStep = 'contacting' | 'catching_up' | 'voting';
 const DOING = {
   sell: 'selling',
   void: 'refunding a sale',
-  reprint: 'printing tickets again',
+  reprint: 'reprinting tickets',
   admit: 'admitting people',
   reports: 'viewing reports',
   events: 'changing events',
   kiosks: 'changing the kiosks of the site',
-  clerks: 'changing clerks, closing shifts of others and refunding used tickets',
+  clerks: "changing clerks, closing other clerks' shifts and refunding used tickets",
 } as const;
 
 /**
@@ -88,9 +88,9 @@ export const ENGLISH = {
   not_yet: () => 'this needs the newest program at every kiosk: update the others first',
   expired: (notDone: NotDone) => `this request is too old; ${NOT_DONE[notDone]}, please start again`,
   unknown_hold: (hold: string) => `hold ${hold} has ended, or its tickets were sold; sell them without it`,
-  hold_past: () => 'this time has passed; hold tickets until a later one',
+  hold_past: () => 'this time has passed; choose a later time for the hold',
   hold_after_sales: (name: string) => `sales for ${name} end before that; hold the tickets until an earlier time`,
-  ends_first: () => 'an event ends after its start; change both times',
+  ends_first: () => 'an event must end after it starts; change both times',
   holds_full: (name: string, max: number) => `${name} already has the maximum of ${max} holds; release one of them`,
   id_reused: (id: string) => `request id ${id} was already used for something else; use another id`,
   cancelled: (id: string) => `request ${id} was cancelled; nothing was sold`,
@@ -130,7 +130,7 @@ export const ENGLISH = {
     `the total is ${plainMoney(total, currency)}, but only ${plainMoney(given, currency)} was given: ${plainMoney(total - given, currency)} is missing`,
   not_free: (total: number, currency: string) => `the total is ${plainMoney(total, currency)}, so it is not free; choose cash or card`,
   part_unfit: (total: number, cash: number, currency: string) =>
-    `the total is ${plainMoney(total, currency)}, so ${plainMoney(cash, currency)} can't be its part in cash; choose a smaller amount, in coins that exist`,
+    `the total is ${plainMoney(total, currency)}, so ${plainMoney(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
   shift_elsewhere: (clerk: string, shift: number, kiosk: KioskId) => `${clerk} has shift ${shift} open at kiosk ${kiosk}; close it first`,
@@ -201,19 +201,19 @@ export const ENGLISH = {
   recover_by_client: () =>
     'this kiosk does not know yet whether the site has clerks: run recover with the command-line client at this kiosk',
   watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen instead',
-  clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again when it sells',
+  clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again once it is selling',
   signed_out: () => 'nobody is signed in at this kiosk; sign in first',
   locked: () => 'the screen is locked; enter your PIN',
-  not_permitted: (permission: keyof typeof DOING) => `${DOING[permission]} is not permitted for you; ask a manager for a PIN`,
+  not_permitted: (permission: keyof typeof DOING) => `you don't have permission for ${DOING[permission]}; ask a manager for a PIN`,
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
   pin_wait: (seconds: number) => `too many wrong PINs; wait ${seconds} s, then try again`,
   not_committed: (sale: string) => `there is no committed sale ${sale}; only committed sales can be printed`,
   tickets_hidden: () => 'sign in to see tickets',
-  reprint_hidden: () => 'printing tickets again is not permitted for you; ask a manager to sign in',
+  reprint_hidden: () => "you don't have permission to reprint tickets; ask a manager to sign in",
   sales_hidden: () => 'sign in to search sales',
-  reports_hidden: () => 'viewing reports is not permitted for you; ask a manager to sign in',
+  reports_hidden: () => "you don't have permission to view reports; ask a manager to sign in",
   export_unwritable: (folder: string, code: string) =>
     `nothing was exported: ${folder} can't be written to (${code}); free some space or check its permissions`,
   export_crowded: (names: number, folder: string) =>
@@ -225,10 +225,10 @@ export const ENGLISH = {
   // Printing.
   print_under_way: (sale: string) => `tickets of sale ${sale} are already being printed; wait for them`,
   receipt_under_way: (sale: string) => `the receipt of sale ${sale} is already being printed; wait for it`,
-  print_gone: () => 'this print is no longer in the queue; see its sale',
+  print_gone: () => 'this print job is no longer in the queue; see its sale',
   print_never_given: () => 'these tickets were never sent to a printer: print them',
-  print_not_failed: () => 'this print has not failed: there is nothing to print again',
-  print_leaving: () => 'this print is just being sent to the printer; wait a moment',
+  print_not_failed: () => 'this print job has not failed: there is nothing to print again',
+  print_leaving: () => 'this print job is being sent to the printer; wait a moment',
   print_undecided: () => 'it is unknown whether these tickets were printed: choose "print a copy" or "already printed" first',
   queue_unwritable: (folder: string, code: string) =>
     `the print queue can't be saved in ${folder} (${code}); free some space and print again`,
@@ -257,15 +257,15 @@ export const ENGLISH = {
   recovery_was_needless: (alive: readonly KioskId[], own: KioskId) =>
     `kiosk ${own} was recovered, but kiosks ${alive.join(' and ')} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${own} at kiosk ${alive[0]}`,
   states_differ: (own: KioskId, others: readonly KioskId[]) =>
-    `kiosk ${own} has other sales than kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
+    `kiosk ${own} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
   recovered_twice: (kiosk: KioskId, own: KioskId) =>
     `kiosks ${kiosk} and ${own} were recovered separately, kiosk ${kiosk} first, so kiosk ${own} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
 
   // Warnings.
   clock_ahead: (hours: number, minutes: number) =>
-    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks; set it right, and choose the right time zone. Until then the time of the others counts`,
+    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
   clock_behind: (hours: number, minutes: number) =>
-    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks; set it right, and choose the right time zone. Until then the time of the others counts`,
+    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 

@@ -451,7 +451,7 @@ describe('reports', () => {
     expect(german[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
     const table = (await exportCsv({ what: 'report', query: {} }, 'de', parts)).text;
     expect(table).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
-    expect(table).toMatch(/\r\nZahlung;card;Karte;/);
+    expect(table).toMatch(/\r\nZahlungsart;card;Karte;/);
     expect((await exportCsv({ what: 'shifts' }, 'de', parts)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

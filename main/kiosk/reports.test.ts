@@ -37,7 +37,7 @@ it('only clerks who may see reports get reports, shifts and exported files', asy
   expect(allowed.shifts(null, 9)).toEqual([]);
   for (const query of exports) expect((await allowed.exportCsv(query, 'en')).rows).toBeGreaterThanOrEqual(0);
   const refused = reportsFor('sell', 'void', 'clerks');
-  await expect(refused.report({})).rejects.toThrow('viewing reports is not permitted');
-  expect(() => refused.shifts(null, 9)).toThrow('viewing reports is not permitted');
-  for (const query of exports) await expect(refused.exportCsv(query, 'en')).rejects.toThrow('viewing reports is not permitted');
+  await expect(refused.report({})).rejects.toThrow('permission to view reports');
+  expect(() => refused.shifts(null, 9)).toThrow('permission to view reports');
+  for (const query of exports) await expect(refused.exportCsv(query, 'en')).rejects.toThrow('permission to view reports');
 });

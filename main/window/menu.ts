@@ -3,7 +3,7 @@ import { Menu, nativeTheme } from './electron';
 
 const WORDS = {
   en: {
-    stop: 'Stop this kiosk (hand over and leave)',
+    stop: 'Exit this kiosk',
     edit: 'Edit',
     cut: 'Cut',
     copy: 'Copy',
@@ -19,19 +19,19 @@ const WORDS = {
     fullScreen: 'Full screen',
   },
   de: {
-    stop: 'Diesen Kiosk beenden (übergeben und verlassen)',
+    stop: 'Diesen Kiosk beenden',
     edit: 'Bearbeiten',
     cut: 'Ausschneiden',
     copy: 'Kopieren',
     paste: 'Einfügen',
     selectAll: 'Alles auswählen',
     view: 'Ansicht',
-    system: 'Darstellung des Systems',
+    system: 'Systemeinstellung',
     light: 'Hell',
     dark: 'Dunkel',
     zoomIn: 'Vergrößern',
     zoomOut: 'Verkleinern',
-    resetZoom: 'Ursprüngliche Größe',
+    resetZoom: 'Originalgröße',
     fullScreen: 'Vollbild',
   },
 } as const;

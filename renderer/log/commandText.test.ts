@@ -51,11 +51,11 @@ describe('the words for a command in the log', () => {
 
   it.each([
     ['en', MADE, 'Event gala created: 1 ticket; Adult €12.50, Child Free'],
-    ['de', MADE, 'Veranstaltung gala angelegt: 1 Karte; Adult 12,50 €, Child Frei'],
+    ['de', MADE, 'Veranstaltung gala angelegt: 1 Ticket; Adult 12,50 €, Child Gratis'],
     [
       'de',
       { op: 'event', action: { kind: 'change', event: 'gala', starts: null, capacity: 3 } },
-      'Veranstaltung gala geändert: ohne Termin; 3 Karten',
+      'Veranstaltung gala geändert: ohne Termin; 3 Tickets',
     ],
     [
       'en',
@@ -66,12 +66,12 @@ describe('the words for a command in the log', () => {
     [
       'de',
       { op: 'clerk', action: { kind: 'change', target: 'tom', permissions: ['sell', 'void'], newPin: true, active: false } },
-      'Person tom geändert: darf: Verkaufen, Erstatten; neue PIN; darf sich nicht mehr anmelden',
+      'Mitarbeiter tom geändert: Berechtigungen: Verkaufen, Erstatten; neue PIN; darf sich nicht mehr anmelden',
     ],
     [
       'en',
       { op: 'clerk', action: { kind: 'add', target: 'tom', name: 'Tom', permissions: [], newPin: false } },
-      'Clerk tom added: name Tom; may do nothing',
+      'Clerk tom added: name Tom; no permissions',
     ],
     ['de', { op: 'shift', action: { kind: 'open', float: 10_000 } }, 'Schicht mit 100,00 € geöffnet'],
     ['de', { op: 'shift', action: { kind: 'out', shift: 1, cents: 5_000, reason: 'Tresor' } }, '50,00 € entnommen (Tresor)'],

@@ -28,11 +28,11 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
     done: ({ result: { sale = '', tickets = [] } }) => `${saleText(sale)}, ${numbersText(tickets)}`,
   },
   cancel: {
-    asked: ({ target = '' }) => translated({ en: `Cancel ${target}`, de: `${target} aufgeben` }),
+    asked: ({ target = '' }) => translated({ en: `Cancel ${target}`, de: `${target} abbrechen` }),
     done: ({ result }) =>
       result.sale === undefined
         ? translated({ en: 'never sold', de: 'nie verkauft' })
-        : `${saleText(result.sale)} ${translated({ en: 'undone', de: 'rückgängig' })}${backText(result)}`,
+        : `${saleText(result.sale)} ${translated({ en: 'undone', de: 'storniert' })}${backText(result)}`,
   },
   void: {
     asked: ({ sale = '', n, reason }) =>
@@ -43,7 +43,7 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
     done: ({ result: { tickets = [] } }) => `${numbersText(tickets)} ${translated({ en: 'refunded', de: 'erstattet' })}`,
   },
   payment: {
-    asked: ({ sale = '' }) => translated({ en: `Correct the payment of sale ${sale}`, de: `Zahlung von Verkauf ${sale} berichtigen` }),
+    asked: ({ sale = '' }) => translated({ en: `Correct the payment of sale ${sale}`, de: `Zahlung von Verkauf ${sale} korrigieren` }),
     done: ({ result: { payment } }) => messages.payment.kinds[payment?.kind ?? 'free'],
   },
   print: {
@@ -66,13 +66,13 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
     asked: ({ change, number = 0, event = '', sale = '' }) => {
       const what =
         change === 'out'
-          ? translated({ en: 'Let out', de: 'Auslass' })
+          ? translated({ en: 'Check-out', de: 'Auslass' })
           : change === 'undo'
             ? translated({ en: 'Scan undone', de: 'Scan zurückgenommen' })
-            : translated({ en: 'Let in', de: 'Einlass' });
+            : translated({ en: 'Check-in', de: 'Einlass' });
       return translated({
         en: `${what}: ticket ${number} of ${event}, sale ${sale}`,
-        de: `${what}: Karte ${number} von ${event}, Verkauf ${sale}`,
+        de: `${what}: Ticket ${number} für ${event}, Verkauf ${sale}`,
       });
     },
     done,
@@ -107,7 +107,7 @@ function numbersText(tickets: readonly number[]): string {
 }
 
 function ticketWord(n: number): string {
-  return n === 1 ? translated({ en: 'ticket', de: 'Karte' }) : translated({ en: 'tickets', de: 'Karten' });
+  return n === 1 ? translated({ en: 'ticket', de: 'Ticket' }) : translated({ en: 'tickets', de: 'Tickets' });
 }
 
 /** The tickets that can be sold again. */
@@ -176,20 +176,20 @@ function endsText(ends: string | null, timeZone: string): string {
 }
 
 function salesEndText(salesEnd: string | null, timeZone: string): string {
-  if (salesEnd === null) return translated({ en: 'sold until it is over', de: 'Verkauf bis zum Ende' });
+  if (salesEnd === null) return translated({ en: 'on sale until it ends', de: 'Verkauf bis zum Ende' });
   return translated({ en: `sales end ${fullDate(salesEnd, timeZone)}`, de: `Verkauf bis ${fullDate(salesEnd, timeZone)}` });
 }
 
 function reentryText(reentry: boolean): string {
   return reentry
-    ? translated({ en: 'people may leave and come back', de: 'wer geht, darf wiederkommen' })
-    : translated({ en: 'whoever leaves can’t come back', de: 'wer geht, kommt nicht wieder hinein' });
+    ? translated({ en: 're-entry allowed', de: 'Wiedereinlass erlaubt' })
+    : translated({ en: 'no re-entry', de: 'kein Wiedereinlass' });
 }
 
 function startsText(starts: string | null, timeZone: string): string {
   if (starts === null) return translated({ en: 'no date', de: 'ohne Termin' });
   const when = fullDate(starts, timeZone);
-  return translated({ en: `begins ${when}`, de: `beginnt ${when}` });
+  return translated({ en: `starts ${when}`, de: `beginnt ${when}` });
 }
 
 function clerkText({ kind, target, name, permissions, active, newPin }: Extract<LoggedAction, { op: 'clerk' }>['action']): string {
@@ -199,18 +199,18 @@ function clerkText({ kind, target, name, permissions, active, newPin }: Extract<
     may === undefined
       ? ''
       : may === ''
-        ? translated({ en: 'may do nothing', de: 'darf nichts' })
-        : translated({ en: `may: ${may}`, de: `darf: ${may}` }),
+        ? translated({ en: 'no permissions', de: 'keine Berechtigungen' })
+        : translated({ en: `permissions: ${may}`, de: `Berechtigungen: ${may}` }),
     newPin ? translated({ en: 'new PIN', de: 'neue PIN' }) : '',
     active === undefined
       ? ''
       : active
-        ? translated({ en: 'may sign in again', de: 'darf sich wieder anmelden' })
-        : translated({ en: 'may no longer sign in', de: 'darf sich nicht mehr anmelden' }),
+        ? translated({ en: 'can sign in again', de: 'darf sich wieder anmelden' })
+        : translated({ en: 'can no longer sign in', de: 'darf sich nicht mehr anmelden' }),
   );
   return kind === 'add'
-    ? translated({ en: `Clerk ${target} added: ${what}`, de: `Person ${target} angelegt: ${what}` })
-    : translated({ en: `Clerk ${target} changed: ${what}`, de: `Person ${target} geändert: ${what}` });
+    ? translated({ en: `Clerk ${target} added: ${what}`, de: `Mitarbeiter ${target} angelegt: ${what}` })
+    : translated({ en: `Clerk ${target} changed: ${what}`, de: `Mitarbeiter ${target} geändert: ${what}` });
 }
 
 function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { currency }: SiteTerms): string {
@@ -226,8 +226,8 @@ function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { c
       const { kind, cents, reason } = action;
       const amount = money(cents, currency);
       return kind === 'in'
-        ? translated({ en: `${amount} put in (${reason})`, de: `${amount} eingelegt (${reason})` })
-        : translated({ en: `${amount} taken out (${reason})`, de: `${amount} entnommen (${reason})` });
+        ? translated({ en: `${amount} paid in (${reason})`, de: `${amount} eingelegt (${reason})` })
+        : translated({ en: `${amount} paid out (${reason})`, de: `${amount} entnommen (${reason})` });
     }
   }
 }
