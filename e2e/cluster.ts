@@ -44,6 +44,7 @@ export interface KioskWindow {
 /** A site of kiosks with windows. It has its own folder and ports, and is deleted after the test. */
 export class Cluster {
   private readonly windows = new Map<number, KioskWindow>();
+  private readonly headless: ChildProcess[] = [];
 
   private constructor(
     readonly folder: string,
@@ -113,6 +114,14 @@ export class Cluster {
     return kiosk;
   }
 
+  /** Starts kiosks that only have to vote. Without a window they start much faster. */
+  runHeadless(...ids: number[]): void {
+    for (const id of ids) {
+      const args = [path.join(ROOT, 'out/main/kiosk.js'), String(id), '--site', this.site, '--data', this.dataFolder(id)];
+      this.headless.push(spawn(process.execPath, args, { stdio: 'ignore' }));
+    }
+  }
+
   /** Starts a kiosk that is already open. Resolves when the new process has ended. */
   async startAgain(id: number): Promise<{ readonly status: number | null; readonly said: string }> {
     const { executablePath, args, sandbox } = this.program;
@@ -172,7 +181,7 @@ export class Cluster {
   async remove(): Promise<void> {
     await Promise.all(
       // The driver's data about a program disappear with it.
-      [...this.windows.values()].map(async ({ child }) => {
+      [...[...this.windows.values()].map(({ child }) => child), ...this.headless].map(async (child) => {
         if (child.exitCode !== null || child.signalCode !== null) return;
         const ended = once(child, 'exit');
         child.kill('SIGKILL');
@@ -210,7 +219,7 @@ export async function sellAndDismiss(page: Page, n: number): Promise<string> {
   return (await page.locator('.result-tickets').textContent()) ?? '';
 }
 
-export const test = base.extend<{ cluster: Cluster; site: readonly string[] }>({
+export const test = base.extend<{ cluster: Cluster; one: Cluster; site: readonly string[] }>({
   /** Options of `site create`. */
   site: [['--event', 'match=100:1200', '--event', 'final=10:0'], { option: true }],
   cluster: async ({ site }, use, info) => {
@@ -222,6 +231,12 @@ export const test = base.extend<{ cluster: Cluster; site: readonly string[] }>({
         await page?.screenshot({ path: info.outputPath(`kiosk-${id}.png`), timeout: 5_000 }).catch(() => undefined);
       }
     }
+    await cluster.remove();
+  },
+  /** A site of a single kiosk, for tests of screens. */
+  one: async ({ site }, use) => {
+    const cluster = await Cluster.make(site, 1, 1);
+    await use(cluster);
     await cluster.remove();
   },
 });

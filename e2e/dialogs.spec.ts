@@ -2,25 +2,18 @@ import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './clerk';
-import { Cluster, expect, SEASON, sell, test } from './cluster';
+import { expect, SEASON, sell, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 
 /**
  * Checks every dialog, and the screens of a kiosk that does not sell, with axe: contrast in all themes, and the size of touch targets.
  */
 
-const office = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(SEASON, 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: SEASON });
 // About thirty dialogs in one window, each in three themes.
-office.describe.configure({ timeout: 300_000 });
+test.describe.configure({ timeout: 300_000 });
 
-office('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }, info) => {
+test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // The smallest size.
@@ -29,6 +22,10 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
     await tidy(page, name);
     await cleanInThemes(page, name);
+    await resize(app, page, 560, 860);
+    await page.screenshot({ path: info.outputPath(`${name}-upright.png`) });
+    await tidy(page, `${name}, upright`);
+    await resize(app, page, 1_024, 600);
   };
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const dialog = page.getByRole('dialog').last();
@@ -111,6 +108,14 @@ office('every dialog, and the screens before sign-in, pass axe in three themes, 
   await button('CSV').click();
   await expect(page.getByTestId('exported')).toContainText('rows saved as');
   await look('exported');
+  await app.evaluate(({ shell }) => {
+    shell.openPath = async (file) => {
+      process.env.OPENED = file;
+      return '';
+    };
+  });
+  await button('Open').click();
+  await expect.poll(() => app.evaluate(() => process.env.OPENED)).toMatch(/exports.*\.csv$/);
   await page.getByTestId('sales').getByRole('button').first().click();
   await button('Refund').click();
   await look('void');

@@ -1,17 +1,10 @@
 import { createManager, go, openAlone, openShift } from './clerk';
-import { Cluster, expect, test } from './cluster';
+import { expect, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 
-const alone = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(['--event', 'match=5:1200'], 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: ['--event', 'match=5:1200'] });
 
-alone('held tickets are sold to whoever they are held for', async ({ one }, info) => {
+test('held tickets are sold to whoever they are held for', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);

@@ -1,20 +1,13 @@
 import { chip, openAlone, resize } from './clerk';
-import { Cluster, expect, result, test } from './cluster';
+import { expect, result, test } from './cluster';
 import { Keys } from './keys';
 
 /** A day without mouse or touch, from the first manager to the Z report. */
 
-const alone = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(['--event', 'match=100:1200'], 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
-alone.describe.configure({ timeout: 180_000 });
+test.use({ site: ['--event', 'match=100:1200'] });
+test.describe.configure({ timeout: 180_000 });
 
-alone('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', async ({ one }) => {
+test('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', async ({ one }) => {
   const { app, page } = await openAlone(one);
   await resize(app, page, 1_024, 600);
   const keys = new Keys(page);

@@ -5,6 +5,16 @@ import { expect } from './cluster';
 /** Checks for every screen and dialog: axe's rules, contrast in each theme, and size and distance of touch targets. */
 
 export const THEMES = ['light', 'dark', 'contrast'] as const;
+/** Pages in CSS pixels, from a third of a small screen to the widest. A larger window is zoomed to one of these. */
+export const SIZES = [
+  [560, 860],
+  [640, 800],
+  [800, 1280],
+  [800, 600],
+  [1024, 600],
+  [1366, 768],
+  [1440, 810],
+] as const;
 /** In pixels. */
 export const TARGET = 56;
 export const APART = 8;
@@ -95,5 +105,11 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
   }
   for (const tile of root.querySelectorAll<HTMLElement>('.tile'))
     if (tile.scrollWidth > tile.clientWidth) wrong.push(`"${tile.textContent}" stands out of its tile`);
+  for (const part of root.querySelectorAll('*')) {
+    const { overflowX, textOverflow } = getComputedStyle(part);
+    // Tickets lie in a row, and some texts are only for screen readers.
+    if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .unseen, input, select') !== null) continue;
+    if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button'))) wrong.push(`"${part.textContent}" is cut off`);
+  }
   return wrong;
 }

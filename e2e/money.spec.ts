@@ -1,18 +1,11 @@
 import type { Page } from '@playwright/test';
 import { createManager, go, openAlone, openShift, resize, typeAmount } from './clerk';
-import { Cluster, expect, result, test } from './cluster';
+import { expect, result, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 
 /** Prices and payments at one window, in a country without small coins. */
 
-const alone = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(['--event', 'match=100:1000', '--currency', 'CHF'], 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: ['--event', 'match=100:1000', '--currency', 'CHF'] });
 
 async function changePrice(page: Page, price: number): Promise<void> {
   const action = { kind: 'change' as const, event: 'match', prices: [{ category: 'adult', price }] };
@@ -21,7 +14,7 @@ async function changePrice(page: Page, price: number): Promise<void> {
   });
 }
 
-alone('a new price is confirmed by the clerk, and cash is rounded', async ({ one }, info) => {
+test('a new price is confirmed by the clerk, and cash is rounded', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -64,7 +57,7 @@ alone('a new price is confirmed by the clerk, and cash is rounded', async ({ one
   await page.screenshot({ path: info.outputPath('report.png') });
 });
 
-alone('a sale is paid in parts, the card only after the terminal has approved it', async ({ one }, info) => {
+test('a sale is paid in parts, the card only after the terminal has approved it', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);

@@ -23,8 +23,9 @@ async function ready(child: ChildProcess): Promise<void> {
 }
 
 test('an unknown kiosk connects to the others, is listed by its name, and can be added with one click', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
+  await cluster.selling(1);
   const page = cluster.page(1);
   await go(page, 'Kiosks');
   const newcomerCard = page.getByTestId(`kiosk-${NEWCOMER}`);

@@ -5,7 +5,7 @@ import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
 import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './clerk';
-import { Cluster, expect, onlyInElectron, result, test } from './cluster';
+import { expect, onlyInElectron, result, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 import { blind, coloursOf, wordsOf } from './printed';
 
@@ -13,14 +13,14 @@ import { blind, coloursOf, wordsOf } from './printed';
 
 const SITE = ['--event', 'match=100:1200', '--event', 'final=10:500'];
 
-const alone = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(SITE, 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: SITE });
+
+/** Moves the page's simulated clock on. It also runs by itself, so make sure that it has arrived. */
+async function skip(page: Page, seconds: number): Promise<void> {
+  const now = () => page.evaluate(() => Date.now());
+  const until = (await now()) + seconds * 1_000;
+  for (let at = await now(); at < until; at = await now()) await page.clock.fastForward(until - at);
+}
 
 /** Saves the report with that button. Resolves with the file that the page names. */
 async function saved(page: Page, button: string, pattern: RegExp): Promise<string> {
@@ -30,7 +30,7 @@ async function saved(page: Page, button: string, pattern: RegExp): Promise<strin
   return pattern.exec((await said.textContent()) ?? '')![1]!;
 }
 
-alone('first start: a manager, a shift, cash with change, a lock that keeps the cart, and a correct Z report', async ({ one }) => {
+test('first start: a manager, a shift, cash with change, a lock that keeps the cart, and a correct Z report', async ({ one }) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await page.getByRole('button', { name: '2', exact: true }).click();
@@ -59,12 +59,12 @@ alone('first start: a manager, a shift, cash with change, a lock that keeps the 
 
   // After five minutes on the simulated clock, the screen locks itself. The cart stays.
   await page.keyboard.press('Shift');
-  await page.clock.fastForward('04:30');
+  await skip(page, 270);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await page.keyboard.press('Shift');
-  await page.clock.fastForward('04:30');
+  await skip(page, 270);
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
-  await page.clock.fastForward('00:30');
+  await skip(page, 30);
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
   await page.getByLabel('PIN for Maria').fill('4711');
   await page.keyboard.press('Enter');
@@ -141,9 +141,9 @@ alone('first start: a manager, a shift, cash with change, a lock that keeps the 
 });
 
 const ON_PAPER = 'a printed report has the same totals in every table, the same colours in every theme, and nothing of the window';
-alone(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one }) => {
+test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one }) => {
   const why = blind();
-  alone.skip(why !== null, why ?? '');
+  test.skip(why !== null, why ?? '');
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -171,7 +171,7 @@ alone(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one
   for (const part of ['Console', 'Printing', 'CSV', 'Selling']) expect(words).not.toContain(part);
 });
 
-alone('a Z report never changes; later cancellations are listed below it', async ({ one }, info) => {
+test('a Z report never changes; later cancellations are listed below it', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -201,7 +201,7 @@ alone('a Z report never changes; later cancellations are listed below it', async
   await page.screenshot({ path: info.outputPath('z.png') });
 });
 
-alone('the screen is locked after a long sleep, and the cart is kept', async ({ one }) => {
+test('the screen is locked after a long sleep, and the cart is kept', async ({ one }) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -243,7 +243,7 @@ alone('the screen is locked after a long sleep, and the cart is kept', async ({ 
   await open();
 });
 
-alone('a clerk voids with a manager’s PIN; the list shows the reason and both names', async ({ one }) => {
+test('a clerk voids with a manager’s PIN; the list shows the reason and both names', async ({ one }) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await addClerk(page, 'Tom', '2222', ['Sell']);
@@ -321,7 +321,7 @@ alone('a clerk voids with a manager’s PIN; the list shows the reason and both 
   await expect(z).toContainText('Difference$5.00');
 });
 
-alone('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ one }) => {
+test('a barcode scanned into an amount, a text or a PIN types nothing, and its Enter confirms nothing', async ({ one }) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   const dialog = page.getByRole('dialog');
@@ -367,7 +367,7 @@ alone('a barcode scanned into an amount, a text or a PIN types nothing, and its 
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });
 
-alone('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ one }) => {
+test('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ one }) => {
   const { page } = await openAlone(one);
   await page.getByRole('button', { name: '1', exact: true }).click();
   await page.locator('.sell-button').click();
@@ -416,7 +416,7 @@ alone('the gate admits a ticket once, says when that was, and recognises invalid
   await expect(verdict).toContainText('Already used');
   // The code also finds its sale after any touch, even on a list of filters.
   await go(page, 'Sales');
-  await page.getByLabel('Time').selectOption('All');
+  await page.getByLabel('Period').selectOption('All');
   await page.getByRole('combobox', { name: 'Event' }).focus();
   await scan(code);
   const details = page.getByTestId('sale-details');
@@ -453,7 +453,7 @@ alone('the gate admits a ticket once, says when that was, and recognises invalid
   await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Don’t admit anybody\./);
 });
 
-alone('events are created, changed and closed, but never reduced below the sold tickets', async ({ one }) => {
+test('events are created, changed and closed, but never reduced below the sold tickets', async ({ one }) => {
   const { page } = await openAlone(one);
   await page.locator('.event', { hasText: 'final' }).click();
   await page.getByRole('button', { name: '6', exact: true }).click();
@@ -491,6 +491,6 @@ alone('events are created, changed and closed, but never reduced below the sold 
   await page.locator('.choice', { hasText: 'Child' }).click();
   await page.getByRole('button', { name: '1', exact: true }).click();
   await page.locator('.sell-button').click();
-  await expect(result(page)).toContainText('Tickets 1-2');
-  await expect(result(page)).toContainText('Ticket 7');
+  await expect(result(page)).toContainText('Everybody No. 1-2');
+  await expect(result(page)).toContainText('Child No. 7');
 });

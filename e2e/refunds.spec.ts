@@ -1,18 +1,11 @@
 import type { Page } from '@playwright/test';
 import { createManager, go, openAlone, openShift, resize } from './clerk';
-import { Cluster, expect, test } from './cluster';
+import { expect, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 
 /** Refunds at one window: single tickets, used ones, and those of a cancelled event. */
 
-const alone = test.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(['--event', 'match=100:1200', '--event', 'final=10:500'], 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
 /** Gives the kiosk a request and expects it to be carried out. */
 async function ask(page: Page, request: Parameters<typeof window.kiosk.execute>[0]): Promise<void> {
@@ -20,7 +13,7 @@ async function ask(page: Page, request: Parameters<typeof window.kiosk.execute>[
   expect(answer).toMatchObject({ ok: true, value: { ok: true } });
 }
 
-alone('single tickets are refunded, and a used one only by a manager', async ({ one }, info) => {
+test('single tickets are refunded, and a used one only by a manager', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -61,7 +54,7 @@ alone('single tickets are refunded, and a used one only by a manager', async ({ 
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 });
 
-alone('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ one }) => {
+test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ one }) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -84,7 +77,7 @@ alone('a sale that was changed while its refund was open refunds nothing until t
   await expect(details).toHaveAttribute('data-status', 'void');
 });
 
-alone('a cancelled event lists what is left to refund, one sale after another', async ({ one }, info) => {
+test('a cancelled event lists what is left to refund, one sale after another', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -131,7 +124,7 @@ alone('a cancelled event lists what is left to refund, one sale after another', 
   await expect(line).toBeHidden();
 });
 
-alone('a category with a quota sells no more than that', async ({ one }, info) => {
+test('a category with a quota sells no more than that', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
@@ -158,7 +151,7 @@ alone('a category with a quota sells no more than that', async ({ one }, info) =
   await expect(child).toContainText('0 left');
 });
 
-alone('a drawer is counted before it is closed, and a difference asks once more', async ({ one }, info) => {
+test('a drawer is counted before it is closed, and a difference asks once more', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);

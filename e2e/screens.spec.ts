@@ -1,18 +1,10 @@
 import type { Page } from '@playwright/test';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './clerk';
-import { Cluster, expect, SEASON, sell, test } from './cluster';
-import { APART, cleanInThemes, TARGET, tidy } from './looks';
+import { expect, SEASON, sell, test } from './cluster';
+import { APART, cleanInThemes, SIZES, TARGET, tidy } from './looks';
 import { writeSeason } from './season';
 
 /** Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text. */
-
-const season = test.extend<{ one: Cluster }>({
-  one: async ({ site }, use) => {
-    const cluster = await Cluster.make(site, 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
 
 const SCREENS: readonly ScreenName[] = [
   'Sell',
@@ -29,8 +21,8 @@ const SCREENS: readonly ScreenName[] = [
   'Console',
 ];
 // Each test has twelve screens, and axe is slow on a busy machine.
-season.use({ site: SEASON });
-season.describe.configure({ timeout: 300_000 });
+test.use({ site: SEASON });
+test.describe.configure({ timeout: 300_000 });
 
 /** A morning's sales, so that no screen is empty. Some are printed. */
 async function busy(page: Page, printed: boolean): Promise<void> {
@@ -71,7 +63,7 @@ async function* screens(page: Page): AsyncGenerator<string> {
   }
 }
 
-season('axe finds nothing on any screen of an office, in three themes', async ({ one }, info) => {
+test('axe finds nothing on any screen of an office, in three themes', async ({ one }, info) => {
   const { page } = await openAlone(one);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await busy(page, true);
@@ -81,7 +73,7 @@ season('axe finds nothing on any screen of an office, in three themes', async ({
   }
 });
 
-season(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at three sizes, in German`, async ({ one }, info) => {
+test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at all sizes, in German`, async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await busy(page, false);
   // Sell a lot, so that the amounts are long.
@@ -92,24 +84,21 @@ season(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, 
   );
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  for (const [width, height] of [
-    [1024, 600],
-    [1280, 800],
-    [1920, 1080],
-  ] as const) {
-    await resize(app, page, width, height);
-    for await (const name of screens(page)) {
+  for await (const name of screens(page)) {
+    for (const [width, height] of SIZES) {
+      await resize(app, page, width, height);
+      // The chart follows a new size one frame later.
       await page.screenshot({ path: info.outputPath(`${name}-${width}x${height}.png`) });
-      await tidy(page, name);
+      await tidy(page, `${name}, ${width}x${height}`);
     }
   }
 });
 
-season.describe(() => {
+test.describe(() => {
   const ENTRIES = 100_000;
-  season.use({ site: ['--event', `match=${ENTRIES}:1200`] });
+  test.use({ site: ['--event', `match=${ENTRIES}:1200`] });
 
-  season('a log of 100,000 entries scrolls at 60 frames a second', async ({ one }, info) => {
+  test('a log of 100,000 entries scrolls at 60 frames a second', async ({ one }, info) => {
     const MS_PER_FRAME = 1_000 / 60;
     const FRAMES = 240;
     await writeSeason(one, 1, ENTRIES);

@@ -38,7 +38,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
   const leader = await cluster.leader(1);
   const [other = 0, third = 0] = [1, 2, 3].filter((id) => id !== leader);
   expect(await sellAndDismiss(cluster.page(leader), 3)).toBe('Tickets 1-3');
-  const dots = (agreement: string) => cluster.page(other).locator(`.agreement [data-agreement=${agreement}]`);
+  const dots = (agreement: string) => cluster.page(other).locator(`header .agreement [data-agreement=${agreement}]`);
   await expect(dots('has')).toHaveCount(3);
   const signal = await cluster.close(leader);
   expect(signal).toBe('SIGKILL');
@@ -49,12 +49,18 @@ test("the leader's window is closed during sales: the others continue, and it ca
   expect(await sellAndDismiss(cluster.page(third), 1)).toBe('Ticket 6');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);
+  const agreed = result(cluster.page(other)).locator('.agreement');
+  await expect(agreed).toHaveAccessibleName('Kiosks that agree: 2 of 3');
   await cluster.page(other).screenshot({ path: info.outputPath('away.png') });
   await cluster.open(leader);
   await cluster.selling(leader);
   await expect(dots('has')).toHaveCount(3);
   await expect(cluster.page(leader).locator('.event', { hasText: 'match' })).toContainText('94 of 100 left');
   expect(await sellAndDismiss(cluster.page(leader), 1)).toBe('Ticket 7');
+  // A kiosk that hangs is still linked. Its dot fades, but it did agree to the sale before.
+  cluster.signal(third, 'SIGSTOP');
+  await expect(dots('away')).toHaveAttribute('data-kiosk', String(third));
+  await expect(agreed).toHaveAccessibleName('Kiosks that agree: 3 of 3');
 });
 
 test('two more kiosks are started and added from the window', async ({ cluster }) => {
@@ -161,7 +167,8 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
 });
 
 test('a past event is replaced by the next one', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const page = cluster.page(1);
   const action = { kind: 'change', event: 'match', starts: '2026-11-28T19:00:00-08:00' } as const;
@@ -178,8 +185,9 @@ test('a past event is replaced by the next one', async ({ cluster }) => {
 });
 
 test('if too few tickets are left, the rest is offered and sold with one click', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
+  await cluster.selling(1);
   const page = cluster.page(1);
   await sell(page, 8, 'final');
   await page.getByRole('button', { name: 'Later' }).click();
@@ -240,8 +248,9 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
 test('printed tickets are readable, and their code is signed by the site', async ({ cluster }) => {
   const why = blind();
   test.skip(why !== null, why ?? '');
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
+  await cluster.selling(1);
   const page = cluster.page(1);
   await sell(page, 3, 'match');
   const dialog = page.getByRole('dialog', { name: 'Print tickets' });
@@ -283,7 +292,8 @@ test('printed tickets are readable, and their code is signed by the site', async
 });
 
 test('keys work as soon as the screen is visible', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const page = cluster.page(1);
   await page.addInitScript(() => {

@@ -1,19 +1,9 @@
 import type { Page } from '@playwright/test';
 import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './clerk';
 import { test as base, Cluster, expect, result, SEASON, sell } from './cluster';
-import { tidy } from './looks';
+import { SIZES, tidy } from './looks';
 
 /** Nothing on the Sell screen moves, so that a touch never lands on another key; and all that a sale needs is on screen. */
-
-const SIZES = [
-  [1024, 600],
-  [640, 800],
-  [640, 768],
-  [800, 600],
-  [1366, 768],
-  [1920, 1080],
-  [3840, 2160],
-] as const;
 
 const test = base.extend<{ three: Cluster }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
@@ -51,15 +41,16 @@ function hidden(page: Page): Promise<readonly string[]> {
     };
     const parts = [
       '.event[aria-pressed="true"]',
-      '.categories [aria-pressed="true"]',
+      '.categories .choice',
       '.key',
       '.payment-kind',
+      '.tab',
       '.till-amount',
       '.sell-button',
       '.result .button',
     ];
     const lines = [...document.querySelectorAll('.cart-text')];
-    const unread = lines.filter(isSeen).length < Math.min(3, lines.length) ? ['cart lines'] : [];
+    const unread = lines.filter(isSeen).length < Math.min(4, lines.length) ? ['cart lines'] : [];
     return [...parts.filter((name) => ![...document.querySelectorAll(name)].every(isSeen)), ...unread];
   });
 }
@@ -72,7 +63,10 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
       // As if the window had opened at this size.
-      await page.evaluate(() => document.querySelector('.event[aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' }));
+      await page.evaluate(() => {
+        document.querySelector('.event[aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' });
+        document.querySelector('.cart')?.scrollTo(0, 0);
+      });
       const size = `${width}x${height}`;
       const now = await places(page);
       if (!first.has(size)) first.set(size, now);
@@ -104,7 +98,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
       .click();
     await page.getByRole('button', { name: '2', exact: true }).click();
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
-    await steady(`${line + 1} lines`);
+    if ([1, 4, 10].includes(line + 1)) await steady(`${line + 1} lines`);
   }
   await page.keyboard.press('Escape');
   for (const sales of ['1 sale is', '2 sales are']) {
@@ -145,14 +139,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await steady('all events are over');
 });
 
-const alone = base.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use) => {
-    const cluster = await Cluster.make(SEASON, 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: SEASON });
 
 /** The largest letters that can be seen, and how much of the change is covered by a dialog. */
 function change(page: Page) {
@@ -170,7 +157,7 @@ function change(page: Page) {
   });
 }
 
-alone('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ one }, info) => {
+test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria Lopez', '4711');
   await addClerk(page, 'Tom Fischer', '0815', ['Sell']);

@@ -200,7 +200,7 @@ test('S23: unprinted tickets are offered again after a power cut, and are then p
   // At another kiosk, from the log. It says beforehand that these are copies.
   const other = cluster.page(3);
   await go(other, 'Log');
-  const buy = other.locator('.log-row', { hasText: 'Buy 2 match/adult' });
+  const buy = other.locator('.log-row', { hasText: 'Buy 2 × match, Adult' });
   await buy.getByRole('button', { name: /Print sale/ }).click();
   const copies = other.getByRole('dialog', { name: 'Print tickets' });
   await expect(copies).toContainText('They will be marked COPY 1');

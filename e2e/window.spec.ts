@@ -2,22 +2,22 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { type } from './boxOffice';
-import { resize } from './clerk';
-import { type Cluster, expect, onlyInElectron, result, SEASON, sellAndDismiss, test } from './cluster';
+import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './cluster';
 import { output, ROOT } from './packages/release';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];
 test.use({ site: ONE_EVENT });
 
 test('the log shows the state first, then every committed entry, and prints a past sale', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const page = cluster.page(1);
   for (const n of [1, 2]) await sellAndDismiss(page, n);
   await page.getByRole('navigation').getByRole('button', { name: 'Log' }).click();
-  await expect(page.locator('.log-state')).toContainText('match: 97 of 100 left');
+  await expect(page.locator('.log-state')).toContainText('match 97 of 100 left');
   const rows = page.locator('.log-row');
-  await expect(rows.first()).toContainText('Buy 2 match/adult → sale');
+  await expect(rows.first()).toContainText('Buy 2 × match, Adult → sale');
   await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
   await rows
     .first()
@@ -30,7 +30,8 @@ test('the log shows the state first, then every committed entry, and prints a pa
 });
 
 test('scanning a ticket or another barcode on the Sell screen sells nothing', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const page = cluster.page(1);
   for (const code of ['QK21A4', '0012345678905', '4A5']) {
@@ -42,7 +43,8 @@ test('scanning a ticket or another barcode on the Sell screen sells nothing', as
 });
 
 test('the keyboard is enough to sell and print; the console answers like the client', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const page = cluster.page(1);
   await page.keyboard.press('1');
@@ -152,7 +154,8 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
 });
 
 test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
+  cluster.runHeadless(2, 3);
+  await cluster.open(1);
   await cluster.selling(1);
   const { app, page } = cluster.kiosk(1);
   await sellAndDismiss(page, 1);
@@ -164,32 +167,6 @@ test('exit in the console kills the process; a reloaded page connects to its kio
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
   expect(await ended).toBe('SIGKILL');
-});
-
-test.describe('with a season of events', () => {
-  test.use({ site: SEASON });
-  test('touch targets are 56 px high, and Sell needs no scrolling at 1024 x 600', async ({ cluster }, info) => {
-    await cluster.openAll([1]);
-    const { app, page } = cluster.kiosk(1);
-    await cluster.openAll([2, 3]);
-    await cluster.selling(1);
-    for (const [width, height] of [
-      [1280, 800],
-      [1024, 600],
-      [640, 800],
-    ] as const) {
-      await resize(app, page, width, height);
-      for (const button of await page.getByRole('button').all()) {
-        const box = (await button.boundingBox())!;
-        expect(Math.round(box.height), (await button.textContent()) ?? '').toBeGreaterThanOrEqual(56);
-      }
-      // The mouse must not scroll the list of screens sideways.
-      for (const tab of await page.getByRole('navigation').getByRole('button').all()) await expect(tab).toBeInViewport({ ratio: 1 });
-      const sellButton = (await page.locator('.sell-button').boundingBox())!;
-      expect(sellButton.y + sellButton.height).toBeLessThanOrEqual(height);
-      await page.screenshot({ path: info.outputPath(`${width}x${height}.png`) });
-    }
-  });
 });
 
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {

@@ -7,7 +7,7 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { giveUp, SetupError, say } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { demoFolder } from './start/demo.mjs';
+import { DEMO_KIOSKS, demoFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, passOn, pictureFile } from './start/electron.mjs';
 
@@ -50,7 +50,9 @@ async function kioskWindow(kiosk, siteFile) {
   const picture = pictureFile(siteFile, kiosk);
   if (display !== null) say(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: first } = electronCommand();
-  const child = spawn(command, [...(display === null ? [] : [`--picture=${picture}`]), ...first, ...args], {
+  // A kiosk of the demo returns to its place beside the others.
+  const place = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
+  const child = spawn(command, [...place, ...(display === null ? [] : [`--picture=${picture}`]), ...first, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
     env: windowEnvironment(display),
   });

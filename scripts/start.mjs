@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { createInterface as linesOf } from 'node:readline';
 import { createInterface } from 'node:readline/promises';
 import { hasDisplay } from './setup/libraries.mjs';
 import { giveUp, SetupError, say } from './setup/report.mjs';
@@ -27,7 +28,6 @@ npm start -- --help           show this text
 While it is running, try in another terminal:
 
 npm run kiosk -- 2            open a closed kiosk again
-npm run kiosk -- 4            start a fourth kiosk; then, in any window, choose Kiosks, Add kiosk 4
 npm run -s client -- 1 buy 2  sell at kiosk 1 from the command line; help lists all commands
 npm run site -- --help        make a site of your own
 npm run demo                  a demo of two minutes that plays by itself
@@ -47,6 +47,8 @@ const READY_MS = 60_000;
 const LEAVE_MS = 6_000;
 /** Time limit for the pictures of windows on a virtual display. */
 const PICTURE_MS = 20_000;
+/** The places on top of the middle, the left and the right window: see main/window/layout.ts. */
+const UPPER_COLUMNS = [5, 4, 6];
 
 async function confirmReset(args) {
   if (!existsSync(demoFolder())) return true;
@@ -63,18 +65,23 @@ async function confirmReset(args) {
   return /^y(es)?$/i.test(answer.trim());
 }
 
-function launch(id, index, site, display) {
+function launch(id, column, site, display) {
   const { command, args } = electronCommand();
   const picture = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
   // Separate process groups: Ctrl-C only reaches this script, which then shuts down the kiosks.
-  const child = spawn(command, [`--window-column=${index + 1}/${DEMO_KIOSKS.length}`, ...picture, ...args, String(id), '--site', site], {
-    env: windowEnvironment(display),
-    stdio: ['ignore', 'pipe', 'pipe'],
-    detached: process.platform !== 'win32',
-  });
+  const child = spawn(
+    command,
+    ['--demo', `--window-column=${column}/${DEMO_KIOSKS.length}`, ...picture, ...args, String(id), '--site', site],
+    {
+      env: windowEnvironment(display),
+      stdio: ['ignore', 'pipe', 'pipe'],
+      detached: process.platform !== 'win32',
+    },
+  );
   passOn(child, `[kiosk ${id}] `);
   return {
     id,
+    column,
     child,
     ready: whenReady(id, child),
     gone: new Promise((resolve) =>
@@ -105,10 +112,30 @@ function whenReady(id, child) {
   });
 }
 
+function isRunning({ child }) {
+  return child.exitCode === null && child.signalCode === null;
+}
+
+/** Kiosks 1 to 3 have a column each. A further one lies on top of one of them, but not on the window that asked for it. */
+function columnFor(id, asker, kiosks) {
+  if (DEMO_KIOSKS.includes(id)) return id;
+  const taken = [asker.column + DEMO_KIOSKS.length, ...kiosks.filter(isRunning).map(({ column }) => column)];
+  return UPPER_COLUMNS.find((column) => !taken.includes(column));
+}
+
+/** What became of a kiosk that has ended, and how to get it back. */
+function endText(id, { code, signal }) {
+  const what =
+    signal === 'SIGKILL'
+      ? 'was closed. That killed its process like a power cut, but no sale is lost'
+      : `has ${code === 0 ? 'left in order' : `ended (${signal ?? `status ${code}`})`}`;
+  return `\nKiosk ${id} ${what}. Restart it from another window, or with: npm run kiosk -- ${id}`;
+}
+
 async function leave(kiosks) {
-  for (const { child } of kiosks) if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM');
+  for (const { child } of kiosks.filter(isRunning)) child.kill('SIGTERM');
   const killer = setTimeout(() => {
-    for (const { child } of kiosks) if (child.exitCode === null && child.signalCode === null) child.kill('SIGKILL');
+    for (const { child } of kiosks.filter(isRunning)) child.kill('SIGKILL');
   }, LEAVE_MS);
   await Promise.all(kiosks.map(({ gone }) => gone));
   clearTimeout(killer);
@@ -138,20 +165,18 @@ function firstScreen(ready, pictures, voters) {
 Three kiosks of one site are open (${pids}).
 ${whoSells(voters)}
 
-  Sell           in any window: choose an event and a number, then Sell; the tickets are printed to a PDF
-  Watch          the other windows count down too; Log shows every sale
-  Crash one      close its window: that kills its process like a power cut; ${sellOn}
-                 npm run kiosk -- 2    opens it again${
-                   voters.includes(4)
-                     ? ''
-                     : `
-  Add a fourth   npm run kiosk -- 4    in another terminal; then, in any window, Kiosks, Add kiosk 4`
-                 }
+The buttons at the bottom of each window lead the way:
+
+  Buy            choose a number, then Sell; the tickets are printed to a PDF
+  Show           the state and the committed log: every sale appears in every window
+  Add kiosk      starts a further kiosk and makes it a member
+  Crash          or close the window: that kills its process like a power cut; ${sellOn}
+  Restart        brings the kiosk back, and so does npm run kiosk -- 2
   Command line   npm run -s client -- 1 buy 2    or show, status, help
 
 Data: ${demoFolder()}
 Runtime: Electron ${runtimeVersion()}${isFallback() ? ' (the fallback: for development and tests, not for production)' : ''}
-Ctrl-C stops all three. Their data are kept. See also npm start -- --help`);
+Ctrl-C stops them all. Their data are kept. See also npm start -- --help`);
   if (pictures.length > 0)
     say(
       `\nThere is no display, so the windows are on a virtual one. Their current pictures are\n${pictures.map((file) => `  ${file}`).join('\n')}`,
@@ -201,17 +226,39 @@ async function main() {
   const display = virtual ? await startDisplay({ endsWithLastWindow: true }) : null;
   const pictures = virtual ? DEMO_KIOSKS.map((id) => pictureFile(site, id)) : [];
   for (const file of pictures) rmSync(file, { force: true });
-  const kiosks = DEMO_KIOSKS.map((id, index) => launch(id, index, site, display));
+  const kiosks = [];
   let ending = null;
+  const open = (id, column) => {
+    const kiosk = launch(id, column, site, display);
+    kiosks.push(kiosk);
+    // A window asks for another kiosk with the line "start 4".
+    linesOf({ input: kiosk.child.stdout }).on('line', (line) => {
+      const wanted = ALL_KIOSKS.find((other) => line === `start ${other}`);
+      if (wanted === undefined || ending !== null || kiosks.some((other) => other.id === wanted && isRunning(other))) return;
+      open(wanted, columnFor(wanted, kiosk, kiosks));
+    });
+    kiosk.ready.then(
+      async () => {
+        const how = await kiosk.gone;
+        if (ending === null) say(endText(id, how));
+      },
+      (error) => {
+        kiosk.child.kill('SIGKILL');
+        // If one of the first three fails, the script ends with its error.
+        if (ending === null && kiosks.length > DEMO_KIOSKS.length) say(error.message);
+      },
+    );
+  };
+  for (const id of DEMO_KIOSKS) open(id, id);
   const end = () => {
     ending ??= (async () => {
       say('\nStopping the kiosks ...');
       await leave(kiosks);
       await display?.stop();
       say('Stopped. Their data are kept; npm start opens them again.');
-      const open = await busyKiosks(site, ALL_KIOSKS);
-      if (open.length > 0)
-        say(`Still running in other terminals: ${open.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
+      const busy = await busyKiosks(site, ALL_KIOSKS);
+      if (busy.length > 0)
+        say(`Still running in other terminals: ${busy.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
       process.exit(0);
     })();
     return ending;
@@ -229,20 +276,8 @@ async function main() {
       throw error;
     }
   }
-  for (const { id, gone } of kiosks) {
-    void gone.then(({ code, signal }) => {
-      if (ending !== null) return;
-      if (signal === 'SIGKILL')
-        say(
-          `\nKiosk ${id} was closed. That killed its process like a power cut, but no sale is lost. Open it again with: npm run kiosk -- ${id}`,
-        );
-      else
-        say(
-          `\nKiosk ${id} has ${code === 0 ? 'left in order' : `ended (${signal ?? `status ${code}`})`}. Open it again with: npm run kiosk -- ${id}`,
-        );
-    });
-  }
-  await Promise.all(kiosks.map(({ gone }) => gone));
+  // The list may grow meanwhile.
+  for (const { gone } of kiosks) await gone;
   if (ending !== null) return ending;
   await display?.stop();
   say('\nAll windows are closed. The sales are saved; npm start opens the kiosks again.');

@@ -26,6 +26,8 @@ export const IPC_CHANNELS = [
   'kiosk:keep-till',
   'kiosk:sale',
   'kiosk:set-settings',
-  'kiosk:locked-to-counter',
+  'kiosk:window-mode',
+  'kiosk:start-kiosk',
+  'kiosk:open-file',
 ] as const;
 export type IpcChannel = (typeof IPC_CHANNELS)[number];

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Answer, ProgressAnswer, Reason } from './answers';
-import { slotSchema } from './ballot';
+import { type KioskId, kioskIdSchema, slotSchema } from './ballot';
 import type { IpcChannel } from './channels';
 import { requestIdSchema, saleIdSchema, ticketsSchema } from './commands/fields';
 import { type ElsewhereSale, PAPERS, PRINT_ANSWERS, type PrintQueueView } from './printing';
@@ -61,8 +61,11 @@ export const ipcSchemas = {
   /** The clerk has seen the outcome of a request. */
   'kiosk:seen': z.strictObject({ requestId: requestIdSchema }),
   'kiosk:settings': z.undefined(),
-  /** Whether the window is in kiosk mode: full screen, locked keys, and a PIN to leave. */
-  'kiosk:locked-to-counter': z.undefined(),
+  'kiosk:window-mode': z.undefined(),
+  /** In the demo: opens the window of another kiosk. Does nothing in other modes. */
+  'kiosk:start-kiosk': z.strictObject({ kiosk: kioskIdSchema }),
+  /** Opens an export or a PDF of tickets that this kiosk has saved, in the desktop's program for it. */
+  'kiosk:open-file': z.strictObject({ file: z.string().max(4_096) }),
   /** The cart and the open sale. The main process keeps them while the page reloads. */
   'kiosk:till': z.undefined(),
   'kiosk:keep-till': tillSchema,
@@ -71,6 +74,9 @@ export const ipcSchemas = {
 } as const satisfies Readonly<Record<IpcChannel, z.ZodType>>;
 export type { IpcChannel } from './channels';
 export type IpcArgument<C extends IpcChannel> = z.infer<(typeof ipcSchemas)[C]>;
+
+/** counter: full screen, locked keys, and a PIN to leave. demo: opened by `npm start`, which starts other kiosks on request. */
+export type WindowMode = 'plain' | 'counter' | 'demo';
 
 export interface TicketDocument {
   readonly event: string;
@@ -155,7 +161,9 @@ export interface IpcResults {
   'kiosk:open-sales': OpenSalesView;
   'kiosk:seen': null;
   'kiosk:settings': Settings;
-  'kiosk:locked-to-counter': boolean;
+  'kiosk:window-mode': WindowMode;
+  'kiosk:start-kiosk': null;
+  'kiosk:open-file': null;
   'kiosk:till': Till;
   'kiosk:keep-till': null;
   /** Null if this kiosk has no such sale. */
@@ -203,7 +211,9 @@ export interface KioskBridge {
   keepTill(till: Till): Promise<IpcReply<'kiosk:keep-till'>>;
   sale(sale: string): Promise<IpcReply<'kiosk:sale'>>;
   settings(): Promise<IpcReply<'kiosk:settings'>>;
-  lockedToCounter(): Promise<IpcReply<'kiosk:locked-to-counter'>>;
+  windowMode(): Promise<IpcReply<'kiosk:window-mode'>>;
+  startKiosk(kiosk: KioskId): Promise<IpcReply<'kiosk:start-kiosk'>>;
+  openFile(file: string): Promise<IpcReply<'kiosk:open-file'>>;
   setSettings(settings: Settings): Promise<IpcReply<'kiosk:set-settings'>>;
   onChanged(listener: (view: KioskView) => void): () => void;
   onProgress(listener: (progress: ProgressAnswer) => void): () => void;

@@ -216,6 +216,7 @@ export const ENGLISH = {
   reports_hidden: () => "you don't have permission to view reports; ask a manager to sign in",
   export_unwritable: (folder: string, code: string) =>
     `nothing was exported: ${folder} can't be written to (${code}); free some space or check its permissions`,
+  file_not_opened: (file: string) => `${file} could not be opened; open it from the file manager`,
   export_crowded: (names: number, folder: string) =>
     `nothing was exported: there are already ${names} files with that name in ${folder}; delete some`,
   misunderstood: (detail: string) => `invalid request: ${detail}`,

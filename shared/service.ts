@@ -39,11 +39,13 @@ export interface KioskOnScreen {
   readonly leader: boolean;
   readonly self: boolean;
   readonly linked: boolean;
+  /** It has every chosen entry up to this slot, as it said last; null if it does not answer. */
+  readonly chosen: Slot | null;
   /** How many slots it is behind the most advanced kiosk; null if it is not linked. */
   readonly lag: number | null;
   /** Time since it was last heard, in steps; null for never since this kiosk started. */
   readonly heardMs: number | null;
-  /** The kiosks that it says it reaches; null if it is not linked. */
+  /** The kiosks that it says it reaches; null if it does not answer. */
   readonly reaches: readonly KioskId[] | null;
   /** Its printer; null if it is not linked or has no window. */
   readonly printer: ChosenPrinter | null;

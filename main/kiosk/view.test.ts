@@ -112,7 +112,7 @@ describe('the list of kiosks', () => {
     ]);
     expect(rows).toEqual([
       [1, 'Gate 1', '10.0.0.1:7401', 'member', '', 'self', true, 2, 0, '4', null],
-      [2, 'Gate 2', '10.0.0.1:7402', 'member', 'leads', '', true, 0, 3_000, '1', 'out_of_paper'],
+      [2, 'Gate 2', '10.0.0.1:7402', 'member', 'leads', '', true, 0, 3_000, null, 'out_of_paper'],
       [3, 'Gate 3', '10.0.0.1:7403', 'member', '', '', false, null, 180_000, null, null],
       [4, 'Gate 4', '10.0.0.1:7404', 'learner', '', '', true, 30, 0, '1 2', null],
       [5, 'Gate 5', '10.0.0.1:7405', 'none', '', '', false, null, null, null, null],

@@ -126,6 +126,7 @@ function kiosksOf({ replica, addresses, printers, awayMs, self }: ViewSources): 
   const furthest = Math.max(replica.chosen, ...replica.peers.map(({ chosen }) => chosen));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
+    const answering = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
     const chosen = isSelf ? replica.chosen : peer?.chosen;
     return {
@@ -136,9 +137,10 @@ function kiosksOf({ replica, addresses, printers, awayMs, self }: ViewSources): 
       leader: replica.leader === kiosk,
       self: isSelf,
       linked: isSelf || peer !== undefined,
+      chosen: isSelf ? replica.chosen : (answering?.chosen ?? null),
       lag: chosen === undefined ? null : furthest - chosen,
       heardMs: isSelf ? 0 : inSteps(peer === undefined ? awayMs(kiosk) : peer.heardMs),
-      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (peer?.reaches ?? null),
+      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (answering?.reaches ?? null),
       printer: printers.of(kiosk),
     };
   });

@@ -13,7 +13,7 @@ const FIRST = {
   'kiosk:view': () => 'the view',
   'kiosk:settings': () => 'the settings',
   'kiosk:till': () => 'the till',
-  'kiosk:locked-to-counter': () => false,
+  'kiosk:window-mode': () => 'plain',
 } as unknown as FirstAnswers;
 
 let gate: Gate;
@@ -47,7 +47,7 @@ describe("the gate for a page's requests", () => {
     await turn();
     expect([...answered].sort()).toEqual(Object.keys(FIRST).sort());
     expect(await ask('kiosk:view')).toEqual({ ok: true, value: 'the view' });
-    expect(await ask('kiosk:locked-to-counter')).toEqual({ ok: true, value: false });
+    expect(await ask('kiosk:window-mode')).toEqual({ ok: true, value: 'plain' });
   });
 
   it('passes all requests to the kiosk once it is open, in order', async () => {

@@ -10,7 +10,7 @@ export type Answerer = <C extends IpcChannel>(channel: C, argument: unknown) => 
 
 /** Answers for the page's first picture. They change nothing. */
 export type FirstAnswers = {
-  readonly [C in 'kiosk:view' | 'kiosk:settings' | 'kiosk:till' | 'kiosk:locked-to-counter']: () => IpcResults[C];
+  readonly [C in 'kiosk:view' | 'kiosk:settings' | 'kiosk:till' | 'kiosk:window-mode']: () => IpcResults[C];
 };
 
 /** Tries to answer a request; null if it has to wait. */

@@ -16,10 +16,11 @@ vi.mock('./openSales', () => ({
 
 /** A sale of two tickets. The second was claimed for printing, the receipt was not. */
 const SALE = { sale: '2.1', receipts: 0, items: [{ event: 'match', tickets: [1, 2], printed: [0, 1] }] };
+const TICKETS = '/data/tickets/sale.pdf';
 const RECEIPTED = { ...SALE, receipts: 1 };
 
 /** A window where the clerk has these permissions. */
-function page(may: readonly Permission[], sale: object = SALE) {
+function page(may: readonly Permission[], sale: object = SALE, mode: IpcParts['mode'] = 'plain') {
   const printed: unknown[] = [];
   const sent: string[] = [];
   let ask: Answerer | null = null;
@@ -29,11 +30,16 @@ function page(may: readonly Permission[], sale: object = SALE) {
     },
   } as Gate;
   const service = { sale: () => sale, view: () => ({ desk: { clerk: { id: 'ann' } } }), subscribe: () => undefined };
-  const queue = { add: (order: unknown) => printed.push(order) && ['job'], subscribe: () => undefined };
+  const queue = {
+    add: (order: unknown) => printed.push(order) && ['job'],
+    view: () => ({ jobs: [{ file: TICKETS }] }),
+    subscribe: () => undefined,
+  };
   setupIpc(gate, {
     window: { isDestroyed: () => false, webContents: { send: (channel: string) => sent.push(channel) } },
     kiosk: { service, session: { may: (permission: Permission) => may.includes(permission) } },
     queue,
+    mode,
     pages: () => {
       throw told('file_first');
     },
@@ -72,6 +78,17 @@ describe('requests to print', () => {
     for (const right of ['sell', 'reprint'] as const)
       expect(await page([right]).ask('kiosk:tickets', { sale: '2.1' })).toMatchObject({ ok: false, error: { code: 'file_first' } });
   });
+});
+
+it('opens only files that the kiosk has saved, for clerks who may see them, and never at a locked counter', async () => {
+  const open = ({ ask }: ReturnType<typeof page>, file: string) => ask('kiosk:open-file', { file });
+  for (const file of ['/bin/sh', '/data/tickets/../../bin/sh', ''])
+    expect(await open(page(['sell']), file)).toEqual({ ok: false, error: said('file_not_opened', file) });
+  expect(await open(page(['admit']), TICKETS)).toEqual({ ok: false, error: said('tickets_hidden') });
+  expect(await open(page(['sell'], SALE, 'counter'), TICKETS)).toMatchObject({ ok: false });
+  expect(world.asked).toEqual([]);
+  expect(await open(page(['sell']), TICKETS)).toMatchObject({ ok: true });
+  expect(world.asked).toEqual([`open ${TICKETS}`]);
 });
 
 it('an invalid request is refused with a message, whoever is signed in', async () => {

@@ -2,7 +2,15 @@ import type { BrowserWindow } from 'electron';
 import type { ProgressAnswer } from '../../shared/answers';
 import { OPERATOR } from '../../shared/clerks';
 import { EMPTY_TILL } from '../../shared/constants';
-import { type IpcArgument, type IpcChannel, type IpcEvents, type IpcReply, type IpcResults, ipcSchemas } from '../../shared/ipc';
+import {
+  type IpcArgument,
+  type IpcChannel,
+  type IpcEvents,
+  type IpcReply,
+  type IpcResults,
+  ipcSchemas,
+  type WindowMode,
+} from '../../shared/ipc';
 import type { PrintLanguage } from '../../shared/printing';
 import { said, saidOf, told } from '../../shared/said';
 import type { SaleView } from '../../shared/service';
@@ -10,6 +18,7 @@ import { describeIssue } from '../../shared/site';
 import type { RunningKiosk } from '../kiosk';
 import { type PageParts, type PrintQueue, ticketDocuments } from '../printing';
 import { runLine } from './consoleLine';
+import { openPath } from './electron';
 import { writeExport, writeFresh } from './exports';
 import type { Gate } from './gate';
 import { OpenSales } from './openSales';
@@ -30,7 +39,7 @@ export interface IpcParts {
   readonly settings: SettingsFile;
   /** The window's language. */
   readonly language: () => PrintLanguage;
-  readonly lockedToCounter: boolean;
+  readonly mode: WindowMode;
   readonly log: (line: string) => void;
 }
 
@@ -78,6 +87,8 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
   const { window, queue, pages, settings } = parts;
   const { service, session, reports } = parts.kiosk;
   let till = EMPTY_TILL;
+  /** The path of the newest export. */
+  let exported: string | null = null;
   const progress = (news: ProgressAnswer) => {
     if (!window.isDestroyed()) window.webContents.send('kiosk:progress', news);
   };
@@ -85,6 +96,10 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
     const found = service.sale(id);
     if (found === null) throw told('not_committed', id);
     return found;
+  };
+  // A preview is a valid ticket, and so is a PDF.
+  const checkMaySeeTickets = () => {
+    if (!session.may('sell') && !session.may('reprint')) throw told('tickets_hidden');
   };
   return {
     'kiosk:execute': (request) => service.handle(request, { kind: 'clerk', approval: null }, progress),
@@ -101,7 +116,11 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
     'kiosk:search': (query) => reports.search(query),
     'kiosk:report': (query) => reports.report(query),
     'kiosk:shifts': ({ before, limit }) => reports.shifts(before, limit),
-    'kiosk:export': async (query) => writeExport(parts.exportFolder, await reports.exportCsv(query, parts.language())),
+    'kiosk:export': async (query) => {
+      const written = await writeExport(parts.exportFolder, await reports.exportCsv(query, parts.language()));
+      exported = written.file;
+      return written;
+    },
     'kiosk:page-pdf': async ({ name }) => {
       // The page's print style decides what is printed. The window's own colour would fill the margins.
       const colour = window.getBackgroundColor();
@@ -109,7 +128,16 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
       const pdf = await window.webContents
         .printToPDF({ pageSize: 'A4', printBackground: true })
         .finally(() => window.setBackgroundColor(colour));
-      return { file: await writeFresh(parts.exportFolder, `${name}.pdf`, pdf) };
+      exported = await writeFresh(parts.exportFolder, `${name}.pdf`, pdf);
+      return { file: exported };
+    },
+    'kiosk:open-file': async ({ file }) => {
+      const isTickets = queue.view().jobs.some((job) => job.file === file);
+      if (isTickets) checkMaySeeTickets();
+      // Any other path could start a program. At a locked counter, so could the viewer.
+      const allowed = parts.mode !== 'counter' && (isTickets || file === exported);
+      if (!allowed || (await openPath(file)) !== '') throw told('file_not_opened', file);
+      return null;
     },
     'kiosk:membership-changes': () => reports.membershipChanges(),
     'kiosk:console': (line) =>
@@ -122,8 +150,7 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
     'kiosk:log': ({ from, limit }) => service.log(from, limit),
     'kiosk:tickets': ({ sale: id }) => {
       parts.onPreview();
-      // A preview is a valid ticket.
-      if (!session.may('sell') && !session.may('reprint')) throw told('tickets_hidden');
+      checkMaySeeTickets();
       return ticketDocuments(sale(id), pages());
     },
     'kiosk:print': ({ sale: id, ...order }) => {
@@ -153,7 +180,12 @@ function handlersOf(parts: IpcParts, openSales: OpenSales): Handlers {
     },
     'kiosk:sale': ({ sale: id }) => service.sale(id),
     'kiosk:settings': () => settings.get(),
-    'kiosk:locked-to-counter': () => parts.lockedToCounter,
+    'kiosk:window-mode': () => parts.mode,
+    'kiosk:start-kiosk': ({ kiosk }) => {
+      // scripts/start.mjs reads this line.
+      if (parts.mode === 'demo') process.stdout.write(`start ${kiosk}\n`);
+      return null;
+    },
     'kiosk:set-settings': async (next) => {
       await settings.set(next);
       return null;

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { OPERATOR } from '../../shared/clerks';
 import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/constants';
+import type { WindowMode } from '../../shared/ipc';
 import { chosenPrinter, type PrintLanguage } from '../../shared/printing';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
@@ -35,6 +36,11 @@ type Made = Pick<RunningKiosk, 'service' | 'dataFolder'>;
 
 function systemLanguage(): PrintLanguage {
   return app.getLocale().startsWith('de') ? 'de' : 'en';
+}
+
+function modeOf(installed: Installation | null): WindowMode {
+  if (installed?.kioskMode === true) return 'counter';
+  return process.argv.includes('--demo') ? 'demo' : 'plain';
 }
 
 /** Starts the kiosk on the command line, or the installed one. @param opened its window, if it is already open */
@@ -168,14 +174,16 @@ function show(
     'kiosk:view': () => service.view(),
     'kiosk:settings': () => settings.get(),
     'kiosk:till': () => EMPTY_TILL,
-    'kiosk:locked-to-counter': () => installed?.kioskMode === true,
+    'kiosk:window-mode': () => modeOf(installed),
   });
   return { settings, end };
 }
 
 function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstWindow, settings: SettingsFile): void {
   const { window } = first;
-  const lockedToCounter = installed?.kioskMode === true;
+  const mode = modeOf(installed);
+  // The kiosk outlives a start script that was killed.
+  if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
   const stop = () => {
     first.mayClose = true;
     void kiosk.stop();
@@ -194,7 +202,7 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
   });
   const language = () => settings.get().language ?? systemLanguage();
   // A window that is locked to the counter has no menu.
-  if (!lockedToCounter) {
+  if (mode !== 'counter') {
     setupMenu(language(), stop);
     settings.subscribe(() => setupMenu(language(), stop));
   }
@@ -227,7 +235,7 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
     onPreview: () => hidden.warm(),
     settings,
     language,
-    lockedToCounter,
+    mode,
     log,
   });
   kiosk.session.open();

@@ -1,13 +1,12 @@
 import { built } from './built';
 import { switchValue } from './commandLine';
 import { BrowserWindow, workArea } from './electron';
+import { columnBounds, zoomFor } from './layout';
 import { PAGE_URL } from './pages';
 import { PAGE_PREFERENCES } from './security';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
-const SMALLEST_SIZE = { minWidth: 560, minHeight: 560 };
-/** Smallest size of a window that is placed beside others. On smaller screens they overlap. */
-const COLUMN_SIZE = { width: 640, height: 900 };
+const SMALLEST_SIZE = { minWidth: 400, minHeight: 480 };
 
 /** The number in `--name=N` on the command line; undefined without it. */
 function numberSwitch(name: string): number | undefined {
@@ -15,14 +14,11 @@ function numberSwitch(name: string): number | undefined {
   return /^-?\d+$/.test(value) ? Number(value) : undefined;
 }
 
-/** The place for `--window-column=2/3`: side by side, or overlapping on a narrow screen. */
-function columnBounds() {
+/** The place for `--window-column=2/3`. */
+function givenBounds() {
   const [, column, columns] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
   if (column === undefined || columns === undefined) return {};
-  const area = workArea();
-  const width = Math.max(COLUMN_SIZE.width, Math.floor(area.width / Number(columns)));
-  const step = (area.width - width) / Math.max(1, Number(columns) - 1);
-  return { x: area.x + Math.round((Number(column) - 1) * step), y: area.y, width, height: Math.min(COLUMN_SIZE.height, area.height) };
+  return columnBounds(workArea(), Number(column), Number(columns));
 }
 
 /**
@@ -34,13 +30,19 @@ export function createWindow(title: string, isLeaving: () => boolean, locked: bo
     width: numberSwitch('window-width') ?? DEFAULT_SIZE.width,
     height: numberSwitch('window-height') ?? DEFAULT_SIZE.height,
     ...SMALLEST_SIZE,
-    ...columnBounds(),
+    ...givenBounds(),
     title,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
     webPreferences: { ...PAGE_PREFERENCES, preload: built('preload', 'index.cjs') },
   });
+  const zoom = () => {
+    // A minimised window has no size on Windows.
+    if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
+  };
+  window.on('resize', zoom);
+  window.webContents.on('dom-ready', zoom);
   window.once('ready-to-show', () => window.show());
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {

@@ -79,24 +79,6 @@ it('every window has the common web preferences and its own preload script; a hi
   ]);
 });
 
-it('three windows are side by side, and stay on a small screen', () => {
-  const bounds = (column: number) => {
-    const argv = vi.spyOn(process, 'argv', 'get').mockReturnValue(['electron', `--window-column=${column}/3`, '/app']);
-    createWindow(
-      'Kiosk',
-      () => false,
-      false,
-      () => undefined,
-    );
-    argv.mockRestore();
-    const { x, y, width, height } = world.windows.at(-1)!.options as Record<string, unknown>;
-    return [x, y, width, height];
-  };
-  expect([1, 2, 3].map(bounds)).toEqual([0, 640, 1280].map((x) => [x, 0, 640, 900]));
-  world.workArea = { x: 0, y: 30, width: 1366, height: 738 };
-  expect([1, 2, 3].map(bounds)).toEqual([0, 363, 726].map((x) => [x, 30, 640, 738]));
-});
-
 describe("the kiosk's window", () => {
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {
     const first = await openWindow(KIOSK);
@@ -208,9 +190,9 @@ it('the kiosk is told when the machine goes to sleep and when it wakes up', () =
   expect(slept).toBe(2);
 });
 
-it('the menu can edit text and change the zoom, but not reload the page or open developer tools', () => {
+it('the menu can edit text, but not reload the page or open developer tools', () => {
   setupMenu('en', () => undefined);
   const roles = (entries: readonly MenuEntry[]): readonly string[] =>
     entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...roles(submenu)]);
-  expect(roles(world.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'zoomIn', 'zoomOut', 'resetZoom', 'togglefullscreen']);
+  expect(roles(world.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);
 });

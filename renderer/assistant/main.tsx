@@ -1,5 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { ScreenKeyboard } from '../keyboard/ScreenKeyboard';
 import { LANGUAGES, setLanguage } from '../messages';
 import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
@@ -14,5 +15,6 @@ document.documentElement.dataset.theme = 'system';
 createRoot(document.getElementById('root')!).render(
   <StrictMode>
     <Assistant />
+    <ScreenKeyboard />
   </StrictMode>,
 );

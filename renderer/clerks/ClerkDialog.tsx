@@ -59,7 +59,7 @@ export function ClerkDialog({ clerk, view, onRun, onClose }: ClerkDialogProps) {
       <form className="form form-beside" id="clerk" onSubmit={(event) => void submit(event)}>
         <label className="field">
           <span>{messages.setUp.name}</span>
-          <input autoComplete="off" maxLength={60} value={name} onChange={(typed) => setName(typed.target.value)} />
+          <input autoComplete="off" autoCapitalize="words" maxLength={60} value={name} onChange={(typed) => setName(typed.target.value)} />
         </label>
         <fieldset className="options">
           <legend className="label">{messages.clerks.may}</legend>

@@ -1,14 +1,17 @@
-import { type ReactNode, useId, useRef } from 'react';
+import { type MouseEvent, type ReactNode, useId, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useLayoutEffect } from './effects';
 
 interface DialogProps {
   readonly title: string;
+  /** Nothing is left to decide, so a touch beside the dialog closes it and presses the button there. */
+  readonly finished?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
 /** A modal dialog. The browser keeps the focus inside, Escape closes it, and the focus returns to where it was. */
-export function Dialog({ title, onClose, children }: DialogProps) {
+export function Dialog({ title, finished = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const heading = useId();
   // Close it before it is removed from the page; otherwise the focus does not return.
@@ -23,8 +26,16 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   const closed = () => {
     if (ref.current?.open === false) onClose();
   };
+  const touched = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
+    const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
+    const beside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
+    if (!finished || !beside) return;
+    flushSync(onClose);
+    document.elementFromPoint(x, y)?.closest('button')?.click();
+  };
   return (
-    <dialog ref={ref} className="dialog" aria-labelledby={heading} onClose={closed}>
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
+    <dialog onClick={touched} ref={ref} className="dialog" aria-labelledby={heading} onClose={closed}>
       <h2 id={heading}>{title}</h2>
       {children}
     </dialog>

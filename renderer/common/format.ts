@@ -57,6 +57,7 @@ export function dayText(at: number, timeZone: string): string {
 
 /** The start of an event in the site's time zone, in the parts that its tile shows. */
 export interface EventDate {
+  /** "Today" on the day itself. */
   readonly month: string;
   readonly day: string;
   /** Weekday and time, with the year if it is not the current one. */
@@ -67,10 +68,11 @@ export function eventDate(starts: string, timeZone: string, now: Date): EventDat
   const at = new Date(starts);
   const year = (date: Date) => dates({ timeZone, year: 'numeric' }).format(date);
   const when = dates({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
+  const isToday = dayText(at.getTime(), timeZone) === dayText(now.getTime(), timeZone);
   return {
-    month: dates({ timeZone, month: 'short' }).format(at),
+    month: isToday ? messages.sales.spans.today : dates({ timeZone, month: 'short' }).format(at),
     day: dates({ timeZone, day: 'numeric' }).format(at),
-    when: year(at) === year(now) ? when : `${when} · ${year(at)}`,
+    when: year(at) === year(now) ? when : `${when} ${year(at)}`,
   };
 }
 

@@ -1,7 +1,7 @@
 import { soundIsOn } from './useSettings';
 
-/** Frequencies in Hz, one after another. Two rising notes are good news, two falling ones bad. */
-const NOTES = { good: [660, 880], bad: [330, 220] } as const;
+/** Frequencies in Hz, one after another. Good news rises, a refusal falls, and a wrong ticket sounds an alarm. */
+const NOTES = { good: [660, 880], refused: [330, 220], wrongTicket: [620, 440, 620, 440] } as const;
 const NOTE_S = 0.12;
 const VOLUME = 0.15;
 

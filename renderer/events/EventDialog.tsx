@@ -56,7 +56,13 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
       <form className="form event-form" id="event" onSubmit={(submitted) => void submit(submitted)}>
         <label className="field">
           <span>{messages.events.name}</span>
-          <input autoComplete="off" maxLength={120} value={form.name} onChange={(typed) => set({ name: typed.target.value })} />
+          <input
+            autoComplete="off"
+            autoCapitalize="words"
+            maxLength={120}
+            value={form.name}
+            onChange={(typed) => set({ name: typed.target.value })}
+          />
         </label>
         <div className="form-pair">
           {TIMES.map((time) => (

@@ -1,17 +1,19 @@
 import { lazy, Suspense, useRef, useState } from 'react';
-import { asksClerk, isOnItsWay, type PrintChoice } from '../../shared/printing';
+import { isOnItsWay, type PrintChoice } from '../../shared/printing';
 import type { KioskView } from '../../shared/service';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { FaultCode, ThisKiosk } from '../common/Fault';
 import { useSettings } from '../common/useSettings';
 import { useConsole } from '../console/useConsole';
+import { useNews } from '../kiosks/news';
 import { useChange, whyBlocked } from '../kiosks/useChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
 import { useOpenSales } from '../open-sales/useOpenSales';
 import { PrintDialog } from '../printing/PrintDialog';
+import { printProgress } from '../printing/printStage';
 import { usePrintQueue } from '../printing/usePrintQueue';
 import { SellScreen } from '../sell/SellScreen';
 import { useOrder } from '../sell/useOrder';
@@ -20,6 +22,7 @@ import { LeaveButton } from '../sign-in/LeaveButton';
 import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
+import { DemoBar, firstScreen } from './DemoBar';
 import { Header } from './Header';
 import { Notice } from './Notice';
 import { NoticeRows } from './Notices';
@@ -57,13 +60,13 @@ export function App({ first }: { first: KioskView | null }) {
 
 /** The whole window. Sales and changes in progress are kept here while another screen is open. */
 function Kiosk({ view }: { view: KioskView }) {
-  const [wanted, setScreen] = useState<Screen>('sell');
+  const [wanted, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
   const [printing, setPrinting] = useState<string | null>(null);
   const [looking, setLooking] = useState(false);
   const [settingUp, setSettingUp] = useState(false);
   const [{ lockMinutes, printsAtOnce }] = useSettings();
   const order = useOrder(view.events);
-  const sale = useSale(view.kiosk.id, view.applied, order.cart.length > 0);
+  const sale = useSale(view, order.cart.length > 0);
   const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   const queue = usePrintQueue();
   /** The last sale whose tickets have reached the print queue, or could not. */
@@ -72,6 +75,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
   const open = useOpenSales('pending' in sale.state ? sale.state.pending.id : null, printing ?? (underWay ? soldNow : null));
   const change = useChange(view.kiosk.id);
+  const news = useNews(view);
   const consoleLog = useConsole();
   const { state } = view.desk;
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
@@ -143,7 +147,7 @@ function Kiosk({ view }: { view: KioskView }) {
                   view={view}
                   order={order}
                   sale={sale}
-                  printing={underWay && !jobs.some(asksClerk)}
+                  printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, underWay) : 'notPrinted'}
                   onPrint={setPrinting}
                   onShift={() => setScreen('shift')}
                 />
@@ -156,6 +160,7 @@ function Kiosk({ view }: { view: KioskView }) {
                   open={open}
                   onPrint={setPrinting}
                   change={change}
+                  news={news}
                   consoleLog={consoleLog}
                   onSell={(event, hold) => {
                     order.takeHold(event, hold);
@@ -168,6 +173,7 @@ function Kiosk({ view }: { view: KioskView }) {
             <SignInScreen view={view} key={state} />
           )}
         </main>
+        {view.desk.demo && inside && screens.includes('kiosks') && <DemoBar view={view} screen={screen} onScreen={setScreen} />}
       </div>
       {settingUp && <SetUpDialog onClose={() => setSettingUp(false)} />}
       {looking && (

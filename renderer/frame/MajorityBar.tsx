@@ -1,8 +1,8 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Unplug } from 'lucide-react';
 import type { KioskView } from '../../shared/service';
+import { AgreementDots } from '../kiosks/AgreementDots';
 import { messages } from '../messages';
 import { standingOf } from '../sell/sellCheck';
-import { agreements } from './agreement';
 
 const ICONS = {
   starting: PlugZap,
@@ -23,11 +23,7 @@ export function MajorityBar({ view }: { view: KioskView }) {
       <div>
         <strong className="majority-word">
           {messages.majority[standing]}
-          <span className="agreement" aria-hidden="true">
-            {agreements(view.kiosks).map(({ id, agreement }) => (
-              <i key={id} data-agreement={agreement} />
-            ))}
-          </span>
+          {(standing === 'selling' || standing === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail">{detailOf(view)}</span>
       </div>

@@ -1,4 +1,4 @@
-import { Bell, Hourglass, OctagonAlert } from 'lucide-react';
+import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
 import { FaultCode } from '../common/Fault';
 import { messages } from '../messages';
 import { type NoticeItem, noticeText } from './notices';
@@ -23,8 +23,8 @@ export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[
         })}
       </ul>
       {notices.length > 0 && (
-        <button type="button" className="button" onClick={onLook}>
-          {messages.open.look}
+        <button type="button" className="notices-open" aria-label={messages.open.look} onClick={onLook}>
+          <ChevronRight aria-hidden="true" />
         </button>
       )}
     </section>

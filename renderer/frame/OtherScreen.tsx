@@ -6,6 +6,7 @@ import { EventsScreen } from '../events/EventsScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
+import type { News } from '../kiosks/news';
 import type { ChangeWork } from '../kiosks/useChange';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
@@ -27,12 +28,13 @@ interface OtherScreenProps {
   readonly queue: ReturnType<typeof usePrintQueue>;
   readonly open: OpenSales;
   readonly change: ChangeWork;
+  readonly news: readonly News[];
   readonly consoleLog: ConsoleLog;
   readonly onPrint: (sale: string) => void;
   readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen({ screen, view, fresh, queue, open, change, consoleLog, onPrint, onSell }: OtherScreenProps) {
+export function OtherScreen({ screen, view, fresh, queue, open, change, news, consoleLog, onPrint, onSell }: OtherScreenProps) {
   switch (screen) {
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
@@ -53,7 +55,7 @@ export function OtherScreen({ screen, view, fresh, queue, open, change, consoleL
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return <KiosksScreen view={view} change={change} />;
+      return <KiosksScreen view={view} change={change} news={news} />;
     case 'log':
       return <LogScreen view={view} fresh={fresh} onPrint={onPrint} />;
     case 'console':

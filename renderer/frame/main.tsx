@@ -4,6 +4,8 @@ import { bridge, unwrap } from '../common/bridge';
 import { ThisKiosk } from '../common/Fault';
 import { catchScans } from '../common/useScan';
 import { loadSettings, speakSystemLanguage } from '../common/useSettings';
+import { loadWindowMode } from '../common/windowMode';
+import { ScreenKeyboard } from '../keyboard/ScreenKeyboard';
 import { messages } from '../messages';
 import { loadTill } from '../sell/tillMemory';
 import { App } from './App';
@@ -44,7 +46,7 @@ async function start(): Promise<void> {
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
   // Text would move if the font came after it.
   const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
-  const [first] = await Promise.all([unwrap(bridge.view()).catch(() => null), loadSettings(), loadTill(), font]);
+  const [first] = await Promise.all([unwrap(bridge.view()).catch(() => null), loadSettings(), loadTill(), loadWindowMode(), font]);
   clearTimeout(loading);
   catchScans();
   root.render(
@@ -52,6 +54,7 @@ async function start(): Promise<void> {
       <ThisKiosk.Provider value={first?.kiosk.id ?? null}>
         <CrashScreen>
           <App first={first} />
+          <ScreenKeyboard />
         </CrashScreen>
       </ThisKiosk.Provider>
     </StrictMode>,

@@ -17,6 +17,7 @@ import { messages } from '../messages';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { AnswerVerdict, isUndoable, titleOf, toneOf, Verdict } from './Verdict';
 
+const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 /** Number of earlier scans in the list. */
 const HISTORY = 8;
 /** What a scan does. */
@@ -57,7 +58,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     counter.current += 1;
     const key = counter.current;
     const tone = toneOf(answer);
-    if (tone !== 'wait') play(tone === 'good' ? 'good' : 'bad');
+    if (tone !== 'wait') play(SOUNDS[tone]);
     setScans((old) => [{ key, at: siteTime(), code: read, answer }, ...old].slice(0, HISTORY + 1));
   };
   const scan = async (read: string) => {

@@ -44,7 +44,13 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
       <form className="form" id="hold" onSubmit={submit}>
         <label className="field">
           <span>{messages.holds.name}</span>
-          <input autoComplete="off" maxLength={HOLDER_LETTERS_MAX} value={name} onChange={(typed) => setName(typed.target.value)} />
+          <input
+            autoComplete="off"
+            autoCapitalize="words"
+            maxLength={HOLDER_LETTERS_MAX}
+            value={name}
+            onChange={(typed) => setName(typed.target.value)}
+          />
         </label>
         <label className="field">
           <span>{messages.sales.event}</span>

@@ -2,7 +2,10 @@ import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react'
 import type { ReactNode } from 'react';
 import type { ChosenPrinter } from '../../shared/printing';
 import type { KioskOnScreen } from '../../shared/service';
+import { bridge } from '../common/bridge';
+import { windowMode } from '../common/windowMode';
 import { messages } from '../messages';
+import { isMember, isOnline } from './standing';
 
 const MS_PER_SECOND = 1_000;
 
@@ -18,35 +21,30 @@ interface KioskCardProps {
 /** One kiosk: its role, its vote, and its connection to this one. */
 export function KioskCard(props: KioskCardProps) {
   const { kiosk } = props;
-  const outside = kiosk.standing === 'none' || kiosk.standing === 'learner' || kiosk.standing === 'removed';
+  const outside = !isMember(kiosk);
   return (
     <li
       className={`card kiosk-card ${outside ? 'card-quiet kiosk-card-outside' : ''}`}
       data-testid={`kiosk-${kiosk.id}`}
       data-standing={kiosk.standing}
     >
+      <strong className="kiosk-card-id" aria-hidden="true" data-lit={!outside && isOnline(kiosk)}>
+        {kiosk.id}
+      </strong>
       <div className="kiosk-card-head">
-        <strong className="kiosk-card-id" aria-hidden="true">
-          {kiosk.id}
-        </strong>
-        <div>
-          <h3>
-            <span className="unseen">{messages.header.kiosk(kiosk.id)}, </span>
-            {kiosk.name}
-          </h3>
-          <p className="kiosk-card-address">{kiosk.address}</p>
-        </div>
-      </div>
-      <p className="kiosk-card-marks">
-        <span className={`chip chip-${kiosk.standing}`}>{messages.kiosks.standing[kiosk.standing]}</span>
-        {kiosk.leader && (
+        <h3>
+          <span className="unseen">{messages.header.kiosk(kiosk.id)}, </span>
+          {kiosk.name}
+        </h3>
+        {kiosk.leader ? (
           <span className="chip chip-leader">
             <Crown aria-hidden="true" />
             {messages.kiosks.leads}
           </span>
+        ) : (
+          <span className={`chip chip-${kiosk.standing}`}>{messages.kiosks.standing[kiosk.standing]}</span>
         )}
-        {kiosk.self && <span className="chip">{messages.kiosks.self}</span>}
-      </p>
+      </div>
       <Facts kiosk={kiosk} />
       <Actions {...props} />
     </li>
@@ -54,7 +52,7 @@ export function KioskCard(props: KioskCardProps) {
 }
 
 /** The actions that are possible for this kiosk. */
-function Actions({ kiosk: { id, standing, leader }, blocked, onAdd, onReadmit, onLead, onRemove }: KioskCardProps) {
+function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onReadmit, onLead, onRemove }: KioskCardProps) {
   const button = (shown: ReactNode, name: string, onClick: () => void, kind = '') => (
     <button
       type="button"
@@ -68,12 +66,19 @@ function Actions({ kiosk: { id, standing, leader }, blocked, onAdd, onReadmit, o
     </button>
   );
   const remove = button(messages.kiosks.remove, messages.kiosks.removeThis(id), onRemove);
+  const canStart = windowMode() === 'demo' && !linked;
+  const start = () => void bridge.startKiosk(id);
   switch (standing) {
     case 'member':
     case 'joining':
       return (
         <div className="kiosk-card-actions">
-          {!leader && button(messages.kiosks.lead, messages.kiosks.leadThis(id), onLead)}
+          {canStart && (
+            <button type="button" className="button button-primary" aria-label={messages.kiosks.startThis(id)} onClick={start}>
+              {messages.kiosks.start}
+            </button>
+          )}
+          {!canStart && !leader && button(messages.kiosks.lead, messages.kiosks.leadThis(id), onLead)}
           {remove}
         </div>
       );
@@ -100,23 +105,27 @@ function Actions({ kiosk: { id, standing, leader }, blocked, onAdd, onReadmit, o
 }
 
 function Facts({ kiosk }: { kiosk: KioskOnScreen }) {
-  const Link = kiosk.linked ? Link2 : Link2Off;
-  const heard = kiosk.heardMs === null ? messages.kiosks.never : messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND));
+  const online = isOnline(kiosk);
+  const Link = online ? Link2 : Link2Off;
+  const heard = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
     <ul className="kiosk-card-facts">
-      {!kiosk.self && (
-        <li className={kiosk.linked || kiosk.standing === 'none' ? '' : 'kiosk-card-away'}>
+      {kiosk.self ? (
+        <li>{messages.kiosks.self}</li>
+      ) : (
+        <li className={online || kiosk.standing === 'none' ? '' : 'kiosk-card-away'}>
           <Link aria-hidden="true" />
-          {kiosk.linked ? messages.kiosks.linked : messages.kiosks.notLinked}, {heard}
+          {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${heard}`}
         </li>
       )}
-      {kiosk.lag !== null && (
+      {online && kiosk.lag !== null && (
         <li className={kiosk.lag > 0 ? 'kiosk-card-behind' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
         </li>
       )}
       <PrinterFact kiosk={kiosk} />
+      <li className="kiosk-card-address">{kiosk.address}</li>
     </ul>
   );
 }

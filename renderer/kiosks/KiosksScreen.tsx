@@ -2,22 +2,26 @@ import { type FormEvent, useState } from 'react';
 import { isKioskId } from '../../shared/constants';
 import { NO_CURRENCY } from '../../shared/money';
 import type { KioskView } from '../../shared/service';
+import { bridge } from '../common/bridge';
 import { Dialog, DialogActions } from '../common/Dialog';
+import { clockTime } from '../common/format';
 import { messages } from '../messages';
 import { ChangeLine, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
 import { MembershipHistory } from './MembershipHistory';
 import { MeshPicture } from './MeshPicture';
+import type { News } from './news';
 import type { ChangeWork } from './useChange';
 import { whyBlocked } from './useChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeWork;
+  readonly news: readonly News[];
 }
 
 /** All kiosks of the site. Managers add and remove them here. */
-export function KiosksScreen({ view, change }: KiosksScreenProps) {
+export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
   const [removing, setRemoving] = useState<number | null>(null);
   const blocked = whyBlocked(view, change);
   return (
@@ -31,26 +35,34 @@ export function KiosksScreen({ view, change }: KiosksScreenProps) {
           </p>
         )}
       </div>
-      <ChangeLine change={change} />
-      <OtherChanges pending={view.pending} change={change} />
       <div className="kiosks-site">
+        <div className="card kiosks-live">
+          <MeshPicture kiosks={view.kiosks} />
+          <NewsList news={news} timeZone={view.site.timeZone} />
+        </div>
         <ul className="kiosk-cards">
           {view.kiosks.map((kiosk) => (
             <KioskCard
               key={kiosk.id}
               kiosk={kiosk}
               blocked={blocked !== null}
-              onAdd={() => change.run({ op: 'add_kiosk', kiosk: kiosk.id })}
+              onAdd={() => {
+                if (!kiosk.linked) void bridge.startKiosk(kiosk.id);
+                change.run({ op: 'add_kiosk', kiosk: kiosk.id });
+              }}
               onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}
               onLead={() => change.run({ op: 'change', change: 'leader', kiosk: kiosk.id })}
               onRemove={() => setRemoving(kiosk.id)}
             />
           ))}
         </ul>
-        <MeshPicture kiosks={view.kiosks} />
       </div>
       <AddForm blocked={blocked !== null} change={change} />
       <MembershipHistory view={view} />
+      <section className="kiosks-changes">
+        <ChangeLine change={change} />
+        <OtherChanges pending={view.pending} change={change} />
+      </section>
       {removing !== null && (
         <Dialog title={messages.kiosks.removeTitle(removing)} onClose={() => setRemoving(null)}>
           <p>{messages.kiosks.removeText}</p>
@@ -69,6 +81,21 @@ export function KiosksScreen({ view, change }: KiosksScreenProps) {
         </Dialog>
       )}
     </div>
+  );
+}
+
+function NewsList({ news, timeZone }: { news: readonly News[]; timeZone: string }) {
+  return (
+    <section className="news" aria-label={messages.kiosks.latest} aria-live="polite">
+      <h3 className="label">{messages.kiosks.latest}</h3>
+      <ol>
+        {news.map(({ kind, kiosk, at }) => (
+          <li key={`${at} ${kind} ${kiosk}`} data-kind={kind}>
+            {messages.kiosks.news[kind](kiosk)} <span className="quiet">{clockTime(new Date(at), timeZone)}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
   );
 }
 

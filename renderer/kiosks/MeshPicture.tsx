@@ -1,10 +1,11 @@
 import type { KioskOnScreen } from '../../shared/service';
 import { messages } from '../messages';
 import { linksOf, placesOf } from './mesh';
+import { isOnline } from './standing';
 
-const WIDTH = 460;
-const HEIGHT = 280;
-const MARGIN = 44;
+const WIDTH = 340;
+const HEIGHT = 220;
+const MARGIN = 38;
 const NODE = 26;
 
 /** A picture of the connections between kiosks, with a text for screen readers. */
@@ -17,7 +18,7 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
     .filter(({ kind }) => kind !== 'none')
     .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.both(a, b) : messages.mesh.one(a, b)));
   return (
-    <figure className="card mesh" data-testid="mesh">
+    <figure className="mesh" data-testid="mesh">
       <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={[messages.mesh.title, ...words].join('. ')}>
         <defs>
           <marker id="mesh-arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="8" markerHeight="8" orient="auto">
@@ -42,7 +43,7 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
         {shown.map((kiosk, index) => {
           const { x, y } = places[index]!;
           return (
-            <g key={kiosk.id} className={`mesh-node mesh-node-${kiosk.standing}`} data-leader={kiosk.leader} data-linked={kiosk.linked}>
+            <g key={kiosk.id} className={`mesh-node mesh-node-${kiosk.standing}`} data-leader={kiosk.leader} data-online={isOnline(kiosk)}>
               {kiosk.leader && <circle className="mesh-leader" cx={x} cy={y} r={NODE + 6} />}
               <circle className="mesh-disc" cx={x} cy={y} r={NODE} />
               <text className="mesh-number" x={x} y={y} dominantBaseline="central" textAnchor="middle">

@@ -11,6 +11,7 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskOnScreen {
     leader: false,
     self: id === 1,
     linked: true,
+    chosen: 0,
     lag: 0,
     heardMs: 0,
     reaches,

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/answers';
 import { logTime } from '../common/format';
 import { messages } from '../messages';
-import { COMMAND_TEXTS, type SiteTerms } from './commandText';
+import { COMMAND_TEXTS, eventName, type SiteTerms } from './commandText';
 
 interface LogRowProps {
   readonly slot: number;
@@ -33,7 +33,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
         {entry === null ? messages.log.loading : <EntryText entry={entry} terms={terms} />}
         {first !== undefined && (
           <span className="quiet request">
-            {first.requestId} · {first.clerk}
+            {first.clerk} · {first.requestId}
             {more.length > 0 && ` · ${messages.log.more(more.length)}`}
           </span>
         )}
@@ -57,6 +57,11 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
   );
 }
 
+/** A run of no-ops. */
+export function FoldRow({ from, to }: { from: number; to: number }) {
+  return <span className="log-fold quiet">{messages.log.noOps(to - from + 1, from, to)}</span>;
+}
+
 export function PrintButton({ command: { op, result }, onPrint }: { command: LoggedCommand; onPrint: (sale: string) => void }) {
   const { sale } = result;
   if (op !== 'buy' || !result.ok || sale === undefined) return null;
@@ -73,7 +78,7 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }):
     case 'no-op':
       return <Words quiet>{messages.log.noOp}</Words>;
     case 'founding':
-      return <Words>{messages.log.founding(members, (entry.events ?? []).map(({ id }) => id).join(', '))}</Words>;
+      return <Words>{messages.log.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</Words>;
     case 'configuration':
       return <Words>{messages.log.configuration(messages.log.change(entry.commands[0]?.change ?? ''), members, entry.inForce ?? 0)}</Words>;
     case 'recovery':

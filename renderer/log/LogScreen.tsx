@@ -7,8 +7,9 @@ import type { KioskView } from '../../shared/service';
 import { useEffect, useLayoutEffect } from '../common/effects';
 import { FaultText } from '../common/Fault';
 import { messages } from '../messages';
+import { foldedRows, listedRows } from './folds';
 import { LogDetails } from './LogDetails';
-import { LogRow } from './LogRow';
+import { FoldRow, LogRow } from './LogRow';
 import { LogState } from './LogState';
 import { LogTools } from './LogTools';
 import { anchorFor, logWindow } from './logWindow';
@@ -43,8 +44,9 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const stretch = logWindow(log.firstSlot, view.applied, anchor);
   const filter = useLogFilter(event, view.applied, log.firstSlot, reach, target ?? view.applied);
   const matches = event === null ? null : (filter.scan?.matches ?? []);
-  const count = matches?.length ?? stretch.newest - stretch.oldest + 1;
-  const slotAt = (row: number): Slot => (matches === null ? stretch.newest - row : (matches[row] ?? 0));
+  const listed = matches === null ? foldedRows(stretch, log.folds) : listedRows(matches);
+  const { count } = listed;
+  const terms = { ...view.site, events: view.events };
 
   const rows = useVirtualizer({
     count,
@@ -64,24 +66,24 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     if (matches !== null && lastRow + FILTER_AHEAD > reach) setReach(lastRow + 2 * FILTER_AHEAD);
   }, [matches, lastRow, reach]);
 
-  // New entries at the top must not move what the clerk is reading.
-  const newest = count === 0 ? 0 : slotAt(0);
-  const before = useRef({ event, newest, count });
+  // New entries and new folds must not move what the clerk is reading. The offset is read before a shorter list can change it.
+  const offset = list.current?.scrollTop ?? 0;
+  const before = useRef({ event, listed });
   useLayoutEffect(() => {
     const old = before.current;
-    before.current = { event, newest, count };
-    const element = list.current;
-    if (element === null || old.event !== event || element.scrollTop < ROW_PX / 2 || newest <= old.newest) return;
-    element.scrollTop += ROW_PX * (matches === null ? newest - old.newest : matches.filter((slot) => slot > old.newest).length);
+    before.current = { event, listed };
+    if (list.current === null || old.event !== event || offset < ROW_PX / 2) return;
+    const row = Math.floor(offset / ROW_PX);
+    const moved = listed.rowOf(old.listed.slotsAt(row).to) - row;
+    if (moved !== 0) list.current.scrollTop = offset + moved * ROW_PX;
   });
 
   // Jump once the row exists: the list may have to move, or the filter to load more.
   useEffect(() => {
     if (target === null || filter.searching) return;
-    const row = matches === null ? stretch.newest - target : matches.findIndex((slot) => slot <= target);
-    rows.scrollToIndex(row === -1 ? Math.max(0, count - 1) : row, { align: 'start' });
+    rows.scrollToIndex(listed.rowOf(target), { align: 'start' });
     setTarget(null);
-  }, [target, filter.searching, matches, stretch.newest, count, rows]);
+  }, [target, filter.searching, listed, rows]);
 
   const jump = (slot: Slot) => {
     const inside = Math.max(log.firstSlot, Math.min(slot, view.applied));
@@ -143,7 +145,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
         <section ref={list} className="log-list" aria-label={messages.log.title} tabIndex={0}>
           <ol className="log-rows" style={{ height: rows.getTotalSize() }}>
             {items.map((item) => {
-              const slot = slotAt(item.index);
+              const { from, to: slot } = listed.slotsAt(item.index);
               return (
                 <li
                   key={slot}
@@ -152,7 +154,11 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
                   aria-setsize={count}
                   style={{ transform: `translateY(${item.start}px)` }}
                 >
-                  <LogRow slot={slot} entry={log.entryAt(slot)} terms={view.site} onPrint={onPrint} onDetails={setDetails} />
+                  {from < slot ? (
+                    <FoldRow from={from} to={slot} />
+                  ) : (
+                    <LogRow slot={slot} entry={log.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetails} />
+                  )}
                 </li>
               );
             })}
@@ -165,7 +171,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
         )}
         {count === 0 && !filter.searching && <p className="log-foot">{event === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
-      {details !== null && <LogDetails entry={details} terms={view.site} onPrint={onPrint} onClose={() => setDetails(null)} />}
+      {details !== null && <LogDetails entry={details} terms={terms} onPrint={onPrint} onClose={() => setDetails(null)} />}
     </div>
   );
 }

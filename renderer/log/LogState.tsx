@@ -1,16 +1,17 @@
 import type { KioskView } from '../../shared/service';
-import { stockOf } from '../common/stock';
+import { number } from '../common/format';
+import { siteTime } from '../common/siteTime';
+import { offered } from '../common/stock';
+import { isMember } from '../kiosks/standing';
 import { messages } from '../messages';
 import type { Freshness } from './useFreshness';
 
 /** The state after the log: members, leader, last applied slot, tickets left. */
 export function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | null }) {
-  const members = view.kiosks
-    .filter(({ standing }) => standing === 'member' || standing === 'joining' || standing === 'lost')
-    .map(({ id }) => id);
+  const members = view.kiosks.filter(isMember).map(({ id }) => id);
+  const onSale = offered(view.events, siteTime());
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
-    <section className="log-state" aria-label={messages.log.state} tabIndex={0}>
+    <section className="log-state" aria-label={messages.log.state}>
       <span className="chip">{messages.log.members(members.join(' '))}</span>
       <span className="chip">{messages.log.leader(view.leader)}</span>
       <span className="chip">{messages.log.applied(view.applied)}</span>
@@ -19,11 +20,14 @@ export function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | 
           {fresh.confirmed ? messages.log.confirmed : messages.log.unconfirmed(fresh.ageSeconds)}
         </span>
       )}
-      {view.events.map((event) => (
-        <span key={event.id} className={`chip chip-event chip-${stockOf(event)}`}>
-          {messages.log.left(event.name, event.remaining, event.capacity)}
-        </span>
-      ))}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
+      <ul className="log-stock" aria-label={messages.sell.events} tabIndex={0}>
+        {[...onSale, ...view.events.filter((event) => !onSale.includes(event))].map(({ id, name, remaining, capacity }) => (
+          <li key={id}>
+            <span>{name}</span> <strong>{messages.sell.left(number(remaining), number(capacity))}</strong>
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }

@@ -37,13 +37,13 @@ export function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }:
           ))}
         </select>
       </label>
-      <button type="button" className="button" disabled={onNewest === null} onClick={() => onNewest?.()}>
+      <button type="button" className="button" aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
         <ArrowUpToLine aria-hidden="true" />
-        {messages.log.newest}
+        <span>{messages.log.newest}</span>
       </button>
-      <button type="button" className="button" disabled={onOldest === null} onClick={() => onOldest?.()}>
+      <button type="button" className="button" aria-label={messages.log.oldest} disabled={onOldest === null} onClick={() => onOldest?.()}>
         <ArrowDownToLine aria-hidden="true" />
-        {messages.log.oldest}
+        <span>{messages.log.oldest}</span>
       </button>
       <label className="field log-jump">
         <span>{messages.log.jump}</span>

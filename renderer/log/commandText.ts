@@ -1,13 +1,15 @@
-import type { LoggedAction, LoggedCommand } from '../../shared/answers';
+import type { EventState, LoggedAction, LoggedCommand } from '../../shared/answers';
 import type { CategorySpec } from '../../shared/site';
 import { ticketRanges } from '../../shared/ticketWords';
 import { fullDate, money } from '../common/format';
+import { orderText } from '../common/orderText';
 import { type Language, language, messages } from '../messages';
 
-/** Formats money and dates for this site. */
+/** How this site writes money, dates and events. */
 export interface SiteTerms {
   readonly currency: string;
   readonly timeZone: string;
+  readonly events: readonly EventState[];
 }
 
 /** What the log says of a command: what was asked for, and what came of it unless it was refused. */
@@ -21,8 +23,8 @@ const done = () => translated({ en: 'done', de: 'erledigt' });
 /** A new command needs its words here, in each language. */
 export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> = {
   buy: {
-    asked: ({ items = [] }) => {
-      const what = items.map(({ n, event, category }) => `${n} ${event}/${category}`).join(' + ');
+    asked: ({ items = [] }, { events }) => {
+      const what = orderText(items, events);
       return translated({ en: `Buy ${what}`, de: `Kauf ${what}` });
     },
     done: ({ result: { sale = '', tickets = [] } }) => `${saleText(sale)}, ${numbersText(tickets)}`,
@@ -63,7 +65,8 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
     done,
   },
   admit: {
-    asked: ({ change, number = 0, event = '', sale = '' }) => {
+    asked: ({ change, number = 0, event: id = '', sale = '' }, terms) => {
+      const event = eventName(id, terms);
       const what =
         change === 'out'
           ? translated({ en: 'Check-out', de: 'Auslass' })
@@ -86,6 +89,10 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
   },
   change: { asked: ({ change = '' }) => messages.log.change(change), done },
 };
+
+export function eventName(id: string, { events }: SiteTerms): string {
+  return events.find((event) => event.id === id)?.name ?? id;
+}
 
 /** The text in the window's language. */
 function translated(texts: Readonly<Record<Language, string>>): string {

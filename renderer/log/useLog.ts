@@ -4,6 +4,7 @@ import type { Slot } from '../../shared/ballot';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { type Fault, faultOf } from '../common/Fault';
+import { type Folds, withNoOps } from './folds';
 
 /** Entries per page. Committed entries never change, so full pages are kept. */
 const PAGE = 100;
@@ -21,6 +22,8 @@ export interface Log {
   entryAt(slot: Slot): LogEntryView | null;
   /** First slot of this kiosk's log. */
   readonly firstSlot: Slot;
+  /** The no-ops of all pages loaded so far. */
+  readonly folds: Folds;
   /** Why pages are missing. */
   readonly error: Fault | null;
   retry(): void;
@@ -32,6 +35,7 @@ export function useLog(applied: Slot): Log {
   const asked = useRef(new Set<number>());
   const [, setLoads] = useState(0);
   const [firstSlot, setFirstSlot] = useState<Slot>(1);
+  const [folds, setFolds] = useState<Folds>([]);
   const [error, setError] = useState<Fault | null>(null);
   const wanted = useRef(new Set<number>());
 
@@ -46,6 +50,7 @@ export function useLog(applied: Slot): Log {
           pages.current.set(page, { entries: log.entries, asOf });
           if (pages.current.size > PAGES_MAX) pages.current.delete(pages.current.keys().next().value!);
           setFirstSlot(log.firstSlot);
+          setFolds((old) => withNoOps(old, log.entries));
           setError(null);
         },
         (cause: unknown) => setError(faultOf(cause)),
@@ -70,5 +75,5 @@ export function useLog(applied: Slot): Log {
     if (entry === null && (held === undefined || held.asOf < applied)) wanted.current.add(page);
     return entry;
   };
-  return { entryAt, firstSlot, error, retry: () => setError(null) };
+  return { entryAt, firstSlot, folds, error, retry: () => setError(null) };
 }

@@ -142,6 +142,7 @@ export const officeDe: Texts<typeof officeEn> = {
   },
   exports: {
     pdf: 'PDF',
+    open: 'Öffnen',
     csv: 'CSV',
     saved: (file) => `Gespeichert als ${file}`,
     savedRows: (file, rows) => `${rows} Zeilen gespeichert als ${file}`,
@@ -152,6 +153,7 @@ export const officeDe: Texts<typeof officeEn> = {
     title: 'Verkäufe',
     text: 'Nummer, Verkauf oder Code',
     when: 'Zeit',
+    period: 'Zeitraum',
     spans: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
     day: 'Datum',
     event: 'Veranstaltung',

@@ -139,6 +139,7 @@ export const officeEn = {
   },
   exports: {
     pdf: 'PDF',
+    open: 'Open',
     csv: 'CSV',
     saved: (file: string) => `Saved as ${file}`,
     savedRows: (file: string, rows: number) => `${rows} rows saved as ${file}`,
@@ -149,6 +150,7 @@ export const officeEn = {
     title: 'Sales',
     text: 'Number, sale or scanned code',
     when: 'Time',
+    period: 'Period',
     spans: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
     day: 'Date',
     event: 'Event',

@@ -246,6 +246,7 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   export_crowded: (names, folder) => `nichts wurde gespeichert: in ${folder} gibt es ${names} Dateien dieses Namens; einige davon löschen`,
   misunderstood: (detail) => `ungültige Anfrage; ${toldBySystem(detail)}`,
   foreign_page: () => 'nur die eigene Seite des Kiosks darf Anfragen senden; bitte neu laden',
+  file_not_opened: (file) => `${file} lässt sich nicht öffnen; bitte im Dateimanager öffnen`,
   unexpected: (detail) => `unerwarteter Fehler; ${toldBySystem(detail)}`,
 
   print_under_way: (sale) => `Tickets des Verkaufs ${sale} werden bereits gedruckt; bitte warten`,

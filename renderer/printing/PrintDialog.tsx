@@ -7,6 +7,7 @@ import { bridge, unwrap } from '../common/bridge';
 import { Dialog } from '../common/Dialog';
 import { useEffect, useLayoutEffect } from '../common/effects';
 import { type Fault, FaultText, faultOf } from '../common/Fault';
+import { OpenButton } from '../common/OpenButton';
 import { messages } from '../messages';
 import { jobTrouble, printerCalled, printerName } from './PrintJobRow';
 import { mayBeOnPaper, type PrintStage, printStage } from './printStage';
@@ -93,7 +94,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   };
 
   return (
-    <Dialog title={messages.print.title} onClose={onClose}>
+    <Dialog title={messages.print.title} finished={closes} onClose={onClose}>
       <p className="dialog-sub">{tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refunded)}</p>
       <CopyWarning tickets={chosen} quiet={closes || stage === 'look'} />
       <Previews
@@ -103,8 +104,8 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         failed={error !== null}
         onTouch={(ticket, on) => setTouched(new Map([...touched, [nameOf(ticket), on]]))}
       />
-      <JobLine jobs={jobs} stage={stage} queue={queue} error={error} />
-      <div className="dialog-actions">
+      <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={fail} />
+      <div className="print-actions">
         <label className="field">
           <span>{messages.print.printer}</span>
           <select
@@ -119,7 +120,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             ))}
           </select>
         </label>
-        <label className="field print-paper">
+        <label className="field">
           <span>{messages.print.paper}</span>
           <select
             value={paper}
@@ -241,10 +242,11 @@ interface JobLineProps {
   readonly stage: PrintStage;
   readonly queue: PrintQueueView;
   readonly error: Fault | null;
+  readonly onError: (error: unknown) => void;
 }
 
 /** Progress in one line. */
-function JobLine({ jobs, stage, queue, error }: JobLineProps) {
+function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   const asking = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(asksClerk);
   const trouble = error ?? (asking === undefined ? null : jobTrouble(asking, queue.printers));
   if (trouble !== null) {
@@ -269,11 +271,12 @@ function JobLine({ jobs, stage, queue, error }: JobLineProps) {
     );
   }
   if (stage === 'printed') {
-    const text = first.file !== null ? messages.print.file(first.file) : messages.print.sent(printer, count(jobs));
+    const text = first.file !== null ? messages.print.savedPdf : messages.print.sent(printer, count(jobs));
     return (
       <p className="job job-good" role="status" data-testid="print-job" data-stage={stage}>
         <CircleCheckBig aria-hidden="true" />
         <span>{first.kind === 'receipt' && first.file === null ? messages.print.receiptDone : text}</span>
+        {first.file !== null && <OpenButton file={first.file} onError={onError} />}
       </p>
     );
   }

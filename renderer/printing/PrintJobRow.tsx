@@ -4,6 +4,7 @@ import type { KioskView, SaleView } from '../../shared/service';
 import { ticketRanges } from '../../shared/ticketWords';
 import { bridge, unwrap } from '../common/bridge';
 import { type Fault, FaultText, faultOf } from '../common/Fault';
+import { OpenButton } from '../common/OpenButton';
 import { severalEvents } from '../common/orderText';
 import { VoidDialog } from '../common/VoidDialog';
 import { messages } from '../messages';
@@ -77,6 +78,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
         )}
       </div>
       <div className="open-actions">
+        {job.file !== null && <OpenButton file={job.file} onError={fail} />}
         <JobActions job={job} claimed={claimed} onAnswer={(word) => void answer(word)} onVoid={() => void openVoid()} />
       </div>
       {voiding !== null && <VoidDialog sale={voiding} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(null)} />}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PrintJobView } from '../../shared/printing';
-import { mayBeOnPaper, printStage } from './printStage';
+import { mayBeOnPaper, printProgress, printStage } from './printStage';
 
 function job(state: PrintJobView['state'], reason: PrintJobView['reason'] = null): PrintJobView {
   const base = { id: 'qk-1-a', kind: 'tickets', sale: '7.1', clerk: 'ann', tickets: [], copy: null } as const;
@@ -36,4 +36,12 @@ describe('a page that may have been printed', () => {
   ] as const)('%s, %s: %s', (state, reason, may) => {
     expect(mayBeOnPaper(job(state, reason))).toBe(may);
   });
+});
+
+it('a sale is printed once each of its tickets has come out, and a copy does not count twice', () => {
+  const page = (number: number, state = 'done') => ({ state, tickets: [{ event: 'match', number }] }) as unknown as PrintJobView;
+  expect(printProgress([page(1), page(2)], 2, false)).toBe('printed');
+  expect(printProgress([page(1), page(1)], 2, false)).toBe('notPrinted');
+  expect(printProgress([page(1), page(2, 'printing')], 2, true)).toBe('printing');
+  expect(printProgress([page(1, 'failed'), page(2, 'printing')], 2, true)).toBe('notPrinted');
 });

@@ -22,3 +22,12 @@ const AT_A_PRINTER: readonly (PrintReason | null)[] = ['cancelled', 'aborted', '
 export function mayBeOnPaper(job: PrintJobView): boolean {
   return asksClerk(job) && AT_A_PRINTER.includes(job.reason);
 }
+
+export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
+
+/** How far the `n` tickets of a sale are, by its jobs at this kiosk. The log only learns of it with a majority. */
+export function printProgress(jobs: readonly PrintJobView[], n: number, underWay: boolean): PrintProgress {
+  const printed = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
+  if (new Set(printed.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
+  return underWay && !jobs.some(asksClerk) ? 'printing' : 'notPrinted';
+}

@@ -118,7 +118,7 @@ function optionsOf(unit: Bars['unit'], width: number, timeZone: string, currency
         incrs: TICKS_HOURS[unit].map((hours) => hours * SECONDS_PER_HOUR),
         values: (_chart, ticks) => tickTexts(ticks, unit, timeZone, messages.locale),
       },
-      { ...axis, scale: 'tickets', size: 60 },
+      { ...axis, scale: 'tickets', size: 60, filter: (_chart, ticks) => ticks.map((tick) => (Number.isInteger(tick) ? tick : null)) },
       {
         ...axis,
         scale: 'money',

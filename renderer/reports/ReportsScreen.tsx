@@ -29,7 +29,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       <h2 className="unseen">{messages.reports.title}</h2>
       <div className="page-head not-printed">
         <Segmented
-          label={messages.sales.when}
+          label={messages.sales.period}
           value={time.span}
           options={SPANS.map((value) => ({ value, label: messages.sales.spans[value] }))}
           onChange={(span) => setTime(spanChosen(span, siteTime(), timeZone))}

@@ -69,6 +69,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               <input
                 ref={field}
                 type="text"
+                inputMode="decimal"
                 autoComplete="off"
                 spellCheck={false}
                 value={filters.text}
@@ -86,7 +87,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           )}
         </div>
         <Picker
-          label={messages.sales.when}
+          label={messages.sales.period}
           value={filters.time.span}
           onValue={(span) => set({ time: spanChosen(span as Span, siteTime(), view.site.timeZone) })}
         >

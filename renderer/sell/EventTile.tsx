@@ -19,13 +19,16 @@ export function EventTile({ event, timeZone, selected, onSelect }: EventTileProp
   const phase = phaseOf(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
-      <Stub starts={event.starts} timeZone={timeZone} />
+      <Stub
+        starts={event.starts}
+        timeZone={timeZone}
+        now={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
+      />
       <span className="event-body">
         <span className="event-name">{event.name}</span>
         <span className="event-stock">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
-          {(phase === 'doors_open' || phase === 'started') && <span>{messages.events.phases[phase]} ·</span>}
           {stockText(event, stock)}
         </span>
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
@@ -34,7 +37,8 @@ export function EventTile({ event, timeZone, selected, onSelect }: EventTileProp
   );
 }
 
-function Stub({ starts, timeZone }: { starts: string | undefined; timeZone: string }) {
+/** @param now what is going on, instead of the time */
+function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone: string; now: string | null }) {
   if (starts === undefined) {
     return (
       <span className="event-stub">
@@ -53,8 +57,8 @@ function Stub({ starts, timeZone }: { starts: string | undefined; timeZone: stri
       <span className="event-day" aria-hidden="true">
         {day}
       </span>
-      <span className="event-when" aria-hidden="true">
-        {when}
+      <span className="event-when" aria-hidden={now === null}>
+        {now ?? when}
       </span>
     </span>
   );

@@ -25,7 +25,8 @@ interface PaymentPanelProps {
 /** How the customer pays, and the cash given. The card terminal is not connected to the kiosk. */
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
   const [typing, setTyping] = useState(false);
-  const likely = likelyCash(due, currency, NOTES_SHOWN[0].notes);
+  // An empty cart shows the smallest notes, so that the row has no holes.
+  const likely = likelyCash(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
   const letters = Math.max(...likely.map((note) => money(note, currency, true).length));
   const room = NOTES_SHOWN.find((shown) => letters <= shown.letters)?.notes ?? 1;
   const notes = likely.slice(0, room);

@@ -6,7 +6,9 @@ import { FaultText, refusalFault } from '../common/Fault';
 import { money } from '../common/format';
 import { orderText } from '../common/orderText';
 import { withHeld } from '../common/stock';
+import { AgreementDots } from '../kiosks/AgreementDots';
 import { messages } from '../messages';
+import type { PrintProgress } from '../printing/printStage';
 import { type Cart, countOf } from './cart';
 import { offerOf, type SaleState } from './sale';
 
@@ -15,9 +17,9 @@ const AMOUNT_LETTERS = 7;
 
 interface ResultPanelProps {
   readonly state: SaleState;
+  readonly agreed: readonly number[];
   readonly view: KioskView;
-  /** Its tickets are being printed. */
-  readonly printing: boolean;
+  readonly printing: PrintProgress;
   /** It was undone here, so this clerk gives the money back. */
   readonly undoneHere: boolean;
   /** The next order has begun before this result was seen. */
@@ -48,6 +50,7 @@ export function ResultPanel(props: ResultPanelProps) {
 
 function Content({
   state,
+  agreed,
   view,
   printing,
   undoneHere,
@@ -117,15 +120,16 @@ function Content({
         </>
       );
     case 'sold': {
-      const { sold, printed } = state;
-      const waits = printing && !printed;
+      const { sold } = state;
+      const progress = state.printed ? 'printed' : printing;
       const { change, kind } = sold.payment;
       const { cash, card, rounding } = takingsOf(sold.payment, sold.total, currency);
       return (
         <>
           <Head icon={CircleCheckBig} title={messages.result.sold} />
           {change > 0 && <Cash label={messages.result.changeDue} amount={money(change, currency)} />}
-          <div className="result-details">
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
+          <section className="result-details" tabIndex={0}>
             <p className="result-total">
               {money(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
             </p>
@@ -140,17 +144,20 @@ function Content({
               <ul className="result-items">
                 {sold.items.map((item) => (
                   <li key={`${item.event}/${item.category}`}>
-                    <strong>{ticketWords(item.tickets)}</strong> {orderText([item], view.events)}
+                    <span>{orderText([item], view.events)}</span> <strong>{messages.result.numbers(ticketRanges(item.tickets))}</strong>
                   </li>
                 ))}
               </ul>
             )}
-            <p className="result-id">{messages.result.sale(sold.sale)}</p>
-          </div>
+          </section>
+          <p className="result-agreed">
+            <span className="result-id">{messages.result.sale(sold.sale)}</span> · {messages.result.savedOn}
+            <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={agreed} />
+          </p>
           <div className="result-actions">
-            <span className="result-printed">{messages.result[printed ? 'printed' : waits ? 'printing' : 'notPrinted']}</span>
+            <span className="result-printed">{messages.result[progress]}</span>
             <button type="button" className="button" onClick={() => onPrint(sold.sale)}>
-              {printed || waits ? messages.result.reprint : messages.result.print}
+              {progress === 'notPrinted' ? messages.result.print : messages.result.reprint}
             </button>
             <button type="button" className="button" onClick={({ detail }) => detail <= 1 && onUndo(sold.sale)}>
               {messages.result.undo}

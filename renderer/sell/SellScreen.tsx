@@ -7,6 +7,7 @@ import { NOBODY, typed } from '../common/scanner';
 import { withHeld } from '../common/stock';
 import { VoidDialog } from '../common/VoidDialog';
 import { messages } from '../messages';
+import type { PrintProgress } from '../printing/printStage';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { type Cart, totalOf } from './cart';
@@ -29,8 +30,8 @@ interface SellScreenProps {
   readonly view: KioskView;
   readonly order: OrderDesk;
   readonly sale: Sale;
-  /** The tickets of the last sale are being printed. */
-  readonly printing: boolean;
+  /** Of the last sale. */
+  readonly printing: PrintProgress;
   readonly onPrint: (sale: string) => void;
   /** Opens the shift screen if no shift is open. */
   readonly onShift: () => void;
@@ -177,6 +178,7 @@ export function SellScreen({ view, order, sale, printing, onPrint, onShift }: Se
         ) : (
           <ResultPanel
             state={sale.state}
+            agreed={sale.agreed}
             view={view}
             printing={printing}
             undoneHere={sale.undoneHere}

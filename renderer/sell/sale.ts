@@ -5,7 +5,7 @@ import type { PendingSale } from '../../shared/till';
 import { type Cart, countsByEvent, cutTo } from './cart';
 
 /** A sale in the log, as the screen shows it. */
-export type Sold = Pick<BuyAnswer, 'sale' | 'tickets' | 'items' | 'total' | 'payment'>;
+export type Sold = Pick<BuyAnswer, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -104,12 +104,13 @@ export function offerOf(state: SaleState, events: readonly Pick<EventState, 'id'
 }
 
 /** A sale from the log, as the screen shows it: without refunded tickets. */
-export function soldOf({ sale, items, payment }: SaleView): Sold {
+export function soldOf({ sale, slot, items, payment }: SaleView): Sold {
   const left = items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, place) => item.states[place] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
   return {
     sale,
+    slot,
     total: left.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
     // The change was for all tickets.
     payment:

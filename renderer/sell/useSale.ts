@@ -1,9 +1,11 @@
 import { useCallback, useRef, useState } from 'react';
-import type { SaleView } from '../../shared/service';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { KioskOnScreen, KioskView, SaleView } from '../../shared/service';
 import type { Order, PendingSale } from '../../shared/till';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { play } from '../common/sound';
+import { agreementOf } from '../kiosks/standing';
 import { afterAnswer, afterCancel, afterChange, mayBegin, pendingOf, resumed, type SaleState, soldOf, withCancel } from './sale';
 import { keepTill, rememberedTill } from './tillMemory';
 
@@ -12,6 +14,8 @@ const ASK_AGAIN_MS = 1_000;
 
 export interface Sale {
   readonly state: SaleState;
+  /** The kiosks that have reported the last sale, also if they are offline now. */
+  readonly agreed: readonly KioskId[];
   begin(order: Order): void;
   /** Cancels the sale in progress. The log decides whether it was sold. */
   cancelSale(): void;
@@ -26,10 +30,9 @@ export interface Sale {
 
 /**
  * The current sale: one at a time per window. After a reload it continues.
- * @param applied the newest slot: the last sale may have been printed or given back
  * @param ordering the next order is being typed
  */
-export function useSale(kiosk: number, applied: number, ordering: boolean): Sale {
+export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, ordering: boolean): Sale {
   const [state, setState] = useState(() => resumed(rememberedTill().pending));
   const busy = useRef(!mayBegin(state));
 
@@ -59,7 +62,7 @@ export function useSale(kiosk: number, applied: number, ordering: boolean): Sale
     );
   }, [sold, applied]);
 
-  const heard = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'bad' : null;
+  const heard = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useEffect(() => {
     if (heard !== null) play(heard);
   }, [heard]);
@@ -131,5 +134,15 @@ export function useSale(kiosk: number, applied: number, ordering: boolean): Sale
 
   const dismiss = useCallback(() => setState((old) => (mayBegin(old) ? { kind: 'idle' } : old)), []);
   const undoneHere = state.kind === 'undone' && state.sold.sale === undone;
-  return { state, begin, cancelSale, dismiss, unseen: unseen === state, undoneHere, undo };
+  const agreed = useAgreed(kiosks, state.kind === 'sold' ? state.sold.slot : null);
+  return { state, agreed, begin, cancelSale, dismiss, unseen: unseen === state, undoneHere, undo };
+}
+
+function useAgreed(kiosks: readonly KioskOnScreen[], slot: Slot | null): readonly KioskId[] {
+  const [seen, setSeen] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
+  if (slot === null) return [];
+  const ids = seen?.slot === slot ? seen.ids : [];
+  const fresh = kiosks.filter((kiosk) => agreementOf(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
+  if (fresh.length > 0) setSeen({ slot, ids: [...ids, ...fresh.map(({ id }) => id)] });
+  return ids;
 }

@@ -5,8 +5,8 @@ import type { KioskView } from '../../shared/service';
 import { ApprovalDialog, failed } from '../common/Approval';
 import { bridge, unwrap } from '../common/bridge';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { useEffect } from '../common/effects';
 import { type Fault, FaultCode, refusalFault } from '../common/Fault';
+import { windowMode } from '../common/windowMode';
 import { messages } from '../messages';
 
 const STOP = { op: 'stop' } as const;
@@ -23,12 +23,8 @@ interface LeaveButtonProps {
  * not shown.
  */
 export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
-  const [locked, setLocked] = useState(false);
   const [step, setStep] = useState<Step | null>(null);
-  useEffect(() => {
-    unwrap(bridge.lockedToCounter()).then(setLocked, () => undefined);
-  }, []);
-  if (!locked) return null;
+  if (windowMode() !== 'counter') return null;
   const close = () => setStep(null);
   const end = (answer: Answer | null) => {
     if (answer === null) close();

@@ -52,7 +52,13 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
         <div className="form-row">
           <label className="field">
             <span>{messages.setUp.name}</span>
-            <input autoComplete="off" maxLength={60} value={name} onChange={(typed) => setName(typed.target.value)} />
+            <input
+              autoComplete="off"
+              autoCapitalize="words"
+              maxLength={60}
+              value={name}
+              onChange={(typed) => setName(typed.target.value)}
+            />
           </label>
           <PinField label={messages.setUp.pin} pin={pin} onPin={setPin} keypad={false} focused={false} onFocus={() => setField('pin')} />
           <PinField

@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { SetupError } from '../setup/report.mjs';
 
-const SCREEN = '2400x900x24';
 const START_MS = 15_000;
 
 /**
@@ -16,12 +15,12 @@ export function windowEnvironment(display) {
 
 /**
  * Starts a virtual X server on a free display number.
- * @param {{ endsWithLastWindow?: boolean }} [options] so that it does not stay if this process is killed
+ * @param {{ endsWithLastWindow?: boolean, size?: string }} [options] endsWithLastWindow: so that it does not stay if this process is killed
  */
-export async function startDisplay({ endsWithLastWindow = false } = {}) {
+export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080' } = {}) {
   const server = spawn(
     'Xvfb',
-    ['-displayfd', '3', '-screen', '0', SCREEN, '-nolisten', 'tcp', ...(endsWithLastWindow ? ['-terminate'] : [])],
+    ['-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp', ...(endsWithLastWindow ? ['-terminate'] : [])],
     {
       stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
       detached: true,

@@ -48,8 +48,6 @@ export const world = {
   /** Calls in order. */
   asked: [] as string[],
   menus: [] as (readonly MenuEntry[] | null)[],
-  /** The screen without the system's bars. */
-  workArea: { x: 0, y: 0, width: 1920, height: 1080 },
   app: new EventEmitter(),
   power: new EventEmitter(),
 };
@@ -99,7 +97,10 @@ export const electron = {
     exit: (status: number) => world.asked.push(`exit ${status}`),
   }),
   BrowserWindow: FakeWindow,
-  workArea: () => world.workArea,
+  openPath: async (file: string) => {
+    world.asked.push(`open ${file}`);
+    return '';
+  },
   dialog: {},
   ipcMain: {
     handle: (channel: string, handler: Handler) => world.handlers.set(channel, handler),

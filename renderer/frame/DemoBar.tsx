@@ -1,0 +1,81 @@
+import { CirclePlus, type LucideIcon, RotateCw, ScrollText, Ticket, Zap } from 'lucide-react';
+import { useState } from 'react';
+import type { KioskView } from '../../shared/service';
+import { bridge } from '../common/bridge';
+import { Dialog, DialogActions } from '../common/Dialog';
+import { windowMode } from '../common/windowMode';
+import { isMember } from '../kiosks/standing';
+import { messages } from '../messages';
+import type { Screen } from './screens';
+
+/** The assignment's commands, and the screens that they are on. */
+const STEPS = [
+  { screen: 'sell', icon: Ticket },
+  { screen: 'log', icon: ScrollText },
+  { screen: 'kiosks', icon: CirclePlus },
+] as const;
+
+/** The three windows of `npm start` open on a step each: a sale in the first appears in the log of the second. */
+export function firstScreen(kiosk: number): Screen {
+  return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
+}
+
+/** What a visitor should try: buy, show, add a kiosk, crash one and bring it back. */
+export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
+  const [crashing, setCrashing] = useState(false);
+  const down = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);
+  const { demo } = messages;
+  return (
+    <aside className="demo-bar not-printed" aria-label={demo.title}>
+      {STEPS.map((step) => (
+        <Step
+          key={step.screen}
+          icon={step.icon}
+          {...demo[step.screen]}
+          current={step.screen === screen}
+          onClick={() => onScreen(step.screen)}
+        />
+      ))}
+      <Step icon={Zap} {...demo.crash} onClick={() => setCrashing(true)} />
+      {windowMode() === 'demo' && (
+        <Step
+          icon={RotateCw}
+          name={demo.restart}
+          hint={down === undefined ? demo.allRunning : demo.kiosk(down.id)}
+          onClick={down && (() => void bridge.startKiosk(down.id))}
+        />
+      )}
+      {crashing && (
+        <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setCrashing(false)}>
+          <p>{demo.crashText}</p>
+          <DialogActions close={messages.kiosks.cancel} onClose={() => setCrashing(false)}>
+            <button type="button" className="button button-danger" onClick={() => void bridge.execute({ op: 'exit' })}>
+              {demo.crash.name}
+            </button>
+          </DialogActions>
+        </Dialog>
+      )}
+    </aside>
+  );
+}
+
+interface StepProps {
+  readonly icon: LucideIcon;
+  readonly name: string;
+  readonly hint: string;
+  readonly current?: boolean;
+  /** Without it, the step is disabled. */
+  readonly onClick: (() => void) | undefined;
+}
+
+function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
+  return (
+    <button type="button" aria-current={current && 'step'} disabled={onClick === undefined} onClick={onClick}>
+      <strong>
+        <Icon aria-hidden="true" />
+        {name}
+      </strong>
+      {hint}
+    </button>
+  );
+}

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import type { KioskOnScreen } from '../../shared/service';
+import { newsBetween } from './news';
+import { agreementOf } from './standing';
+
+const kiosk = (id: number, rest: Partial<KioskOnScreen> = {}) =>
+  ({ id, standing: 'member', linked: true, chosen: 7, ...rest }) as KioskOnScreen;
+const news = (before: KioskOnScreen[], after: KioskOnScreen[]) => newsBetween(before, after, 0).map((one) => `${one.kiosk} ${one.kind}`);
+
+it('tells of a dead leader, and then of the next one', () => {
+  expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { chosen: null })])).toEqual([
+    '2 offline',
+    '1 leader',
+  ]);
+});
+
+it('tells once of a kiosk that joins or leaves, and not of the other members', () => {
+  const learning = [kiosk(1), kiosk(4, { standing: 'learner' })];
+  const joining = [1, 4].map((id) => kiosk(id, { standing: 'joining' }));
+  expect(news([kiosk(1)], learning)).toEqual(['4 online']);
+  expect(news(learning, joining)).toEqual(['4 joined']);
+  expect(news(joining, [kiosk(1), kiosk(4)])).toEqual([]);
+  expect(news([kiosk(1), kiosk(4)], learning)).toEqual(['4 removed']);
+  expect(news([], [kiosk(1)])).toEqual(['1 online']);
+});
+
+it('a kiosk agrees once it has the slot, and is away if it is linked but silent', () => {
+  expect([8, 7, 6, null].map((chosen) => agreementOf(kiosk(1, { chosen }), 7))).toEqual(['has', 'has', 'behind', 'away']);
+});

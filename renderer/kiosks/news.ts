@@ -1,0 +1,43 @@
+import { useRef, useState } from 'react';
+import type { KioskId } from '../../shared/ballot';
+import type { KioskOnScreen, KioskView } from '../../shared/service';
+import { useEffect } from '../common/effects';
+import { siteTime } from '../common/siteTime';
+import { isMember, isOnline } from './standing';
+
+/** As many as fit beside the picture of the mesh. */
+const NEWS_MAX = 5;
+
+/** Something that this kiosk saw happen to a kiosk. */
+export interface News {
+  readonly kind: 'online' | 'offline' | 'joined' | 'removed' | 'leader';
+  readonly kiosk: KioskId;
+  /** ms since 1970. */
+  readonly at: number;
+}
+
+/** What happened between two views, causes first. */
+export function newsBetween(before: readonly KioskOnScreen[], after: readonly KioskOnScreen[], at: number): readonly News[] {
+  const where = (kind: News['kind'], holds: (kiosk: KioskOnScreen) => boolean, from: typeof before, to: typeof after) =>
+    to.filter((kiosk) => holds(kiosk) && !from.some((old) => old.id === kiosk.id && holds(old))).map(({ id }) => ({ kind, kiosk: id, at }));
+  return [
+    ...where('offline', isOnline, after, before),
+    ...where('online', isOnline, before, after),
+    // Members that a new kiosk hears of for the first time have not just joined.
+    ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? where('joined', isMember, before, after) : []),
+    ...where('removed', isMember, after, before),
+    ...where('leader', ({ leader }) => leader, before, after),
+  ];
+}
+
+/** The latest news since the page was loaded, newest first. It begins with who is online and who leads. */
+export function useNews({ kiosks }: KioskView): readonly News[] {
+  const [news, setNews] = useState<readonly News[]>([]);
+  const before = useRef<readonly KioskOnScreen[]>([]);
+  useEffect(() => {
+    const fresh = newsBetween(before.current, kiosks, siteTime()).toReversed();
+    before.current = kiosks;
+    if (fresh.length > 0) setNews((old) => [...fresh, ...old].slice(0, NEWS_MAX));
+  }, [kiosks]);
+  return news;
+}
