@@ -6,10 +6,12 @@ import { giveUp, say } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
-/** `npm run pictures`: updates docs/pictures with screenshots from two end-to-end tests. */
+/** `npm run pictures`: updates docs/pictures with screenshots from end-to-end tests. */
 const PICTURES = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
   'an evening with': ['print', 'holds', 'refunds', 'gate', 'shift'],
+  'a visitor buys': ['start'],
+  'a finger is enough': ['keyboard'],
 };
 
 async function main() {

@@ -1,0 +1,104 @@
+import type { Locator, Page } from '@playwright/test';
+import { BY_HAND, go, openAlone, resize } from './clerk';
+import { expect, result, sell, sellAndDismiss, test } from './cluster';
+import { cleanInThemes, SIZES } from './looks';
+
+/** What a kiosk brings along for a bare touchscreen: a keyboard, sounds and a font. */
+
+async function tap(target: Locator): Promise<void> {
+  const { x, y, width, height } = (await target.boundingBox())!;
+  const screen = await target.page().context().newCDPSession(target.page());
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await screen.detach();
+}
+
+function keyboard(page: Page): Locator {
+  return page.getByRole('region', { name: 'On-screen keyboard' });
+}
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));
+}
+
+test('a finger is enough to type, and the on-screen keyboard gives way to a real one', async ({ one }, info) => {
+  const { app, page } = await openAlone(one);
+  await go(page, 'Holds');
+  await tap(page.getByRole('button', { name: 'Hold tickets' }));
+  const name = page.getByLabel('Name');
+  const hold = page.getByRole('button', { name: 'Hold', exact: true });
+  await press(page, ...'Zox', 'Delete', 'àé', 'ë', 'Space', ...'Mc', 'Shift key', ...'Coy');
+  await expect(name).toHaveValue('Zoë McCoy');
+  await page.screenshot({ path: info.outputPath('keyboard.png') });
+  await cleanInThemes(page, 'keyboard');
+  for (const [width, height] of SIZES) {
+    await resize(app, page, width, height);
+    const { y: top } = (await keyboard(page).boundingBox())!;
+    for (const part of [name, hold]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+      const box = (await part.boundingBox())!;
+      expect(box.y + box.height, `${width}x${height}`).toBeLessThanOrEqual(top);
+    }
+  }
+  await tap(hold);
+  await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
+  await expect(keyboard(page)).toBeHidden();
+
+  // Some touchscreens pose as a mouse.
+  await go(page, 'Console');
+  const command = page.getByRole('textbox', { name: 'Command' });
+  await command.click();
+  await press(page, ...'buy', 'Space', '123', '2', 'Enter');
+  await expect(page.getByRole('log')).toContainText('sold tickets');
+  await command.click();
+  await expect(keyboard(page)).toBeVisible();
+  await page.keyboard.type('show', { delay: 2 * BY_HAND.delay });
+  await command.click();
+  await expect(keyboard(page)).toBeHidden();
+  await tap(command);
+  await expect(keyboard(page)).toBeVisible();
+});
+
+test('a sale, a refusal and a wrong ticket each have a sound of their own, until sounds are turned off', async ({ one }) => {
+  const { page } = await openAlone(one);
+  const notes = await page.evaluateHandle(() => {
+    const played: number[] = [];
+    const { start } = OscillatorNode.prototype;
+    OscillatorNode.prototype.start = function (when) {
+      played.push(this.frequency.value);
+      start.call(this, when);
+    };
+    return played;
+  });
+  const heard = () => notes.evaluate((played) => played.splice(0));
+  await sellAndDismiss(page, 1);
+  await expect.poll(heard).toEqual([660, 880]);
+  await page.evaluate(() => window.kiosk.execute({ op: 'buy', items: [{ event: 'final', n: 1 }] }));
+  await sell(page, 10, 'final');
+  await expect.poll(heard).toEqual([330, 220]);
+  await go(page, 'Gate');
+  await page.getByRole('textbox').fill('4006381333931');
+  await page.keyboard.press('Enter');
+  await expect.poll(heard).toEqual([620, 440, 620, 440]);
+  await page.getByRole('button', { name: 'Language and appearance' }).click();
+  await page.getByText('Off', { exact: true }).click();
+  await page.getByRole('button', { name: 'Done' }).click();
+  await go(page, 'Sell');
+  await sellAndDismiss(page, 1);
+  await expect(result(page)).toContainText('Sold');
+  expect(await heard()).toEqual([]);
+});
+
+test('amounts are set in the bundled font, with digits of equal width', async ({ one }) => {
+  const { page } = await openAlone(one);
+  const loaded = await page.evaluate(() => [...document.fonts].filter(({ status }) => status === 'loaded').map(({ family }) => family));
+  expect(loaded.join()).toContain('Inter Variable');
+  const amount = page.locator('.till-amount');
+  await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
+  const widthOf = async (n: string, total: string) => {
+    await page.getByRole('button', { name: n, exact: true }).click();
+    await expect(amount).toHaveText(total);
+    return (await amount.boundingBox())!.width;
+  };
+  expect(await widthOf('1', '$12.00')).toBe(await widthOf('4', '$48.00'));
+});

@@ -1,0 +1,153 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { test as base, chromium, type Page } from '@playwright/test';
+import { placeAtFreePorts } from '../scripts/ports.mjs';
+import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
+import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './cluster';
+import { cleanInThemes, tidy } from './looks';
+import { output, ROOT } from './packages/release';
+
+/** The real `npm start`, as somebody sees it who has only read the assignment. */
+
+const REAL_WINDOWS = onlyInElectron('it is about the windows of npm start');
+
+/** Loaded into the start script, so that each of its windows can be controlled. */
+const REMOTE_CONTROL = `const processes = require('node:child_process');
+const { spawn } = processes;
+processes.spawn = (command, args, options) =>
+  spawn(command, args.includes('--demo') ? ['--remote-debugging-port=0', ...args] : args, options);
+require('node:module').syncBuiltinESMExports();`;
+
+const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise<Page> }>({
+  desktop: ['1366x768', { option: true }],
+  windowOf: async ({ desktop }, use) => {
+    const home = await mkdtemp(path.join(os.tmpdir(), 'qk-e2e-'));
+    const site = path.join(home, 'demo');
+    await output(
+      process.execPath,
+      path.join(ROOT, 'out/main/site.js'),
+      'create',
+      site,
+      '--site=demo',
+      '--kiosks=5',
+      '--members=3',
+      ...SEASON,
+    );
+    await placeAtFreePorts(path.join(site, 'site.json'));
+    const hook = path.join(home, 'control.cjs');
+    await writeFile(hook, REMOTE_CONTROL);
+    const display = await startDisplay({ size: desktop });
+    const env = { ...windowEnvironment(display), QUORUM_HOME: home, TMPDIR: home, LANGUAGE: 'en' };
+    const start = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs')], { env, stdio: 'ignore' });
+    const ended = once(start, 'exit');
+    await use(async (kiosk) => {
+      let page!: Page;
+      await expect(async () => {
+        const [port] = (await readFile(path.join(site, `kiosk-${kiosk}/window/DevToolsActivePort`), 'utf8')).split('\n');
+        const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`);
+        page = browser.contexts()[0]!.pages()[0]!;
+        await expect(step(page, 'Buy')).toBeVisible();
+        await expect(page.getByRole('button', { name: /^Demo clerk/ })).toBeVisible();
+      }).toPass({ timeout: START_MS });
+      return page;
+    });
+    start.kill('SIGTERM');
+    await ended;
+    await display.stop();
+    await rm(home, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
+  },
+});
+test.skip(process.platform !== 'linux', 'it needs a virtual display');
+
+function step(page: Page, name: string) {
+  return page.getByRole('complementary').getByRole('button', { name: new RegExp(`^${name}`) });
+}
+
+/** Checks that the windows share the screen, each with all screens and steps in sight. */
+async function expectSideBySide(pages: readonly Page[], width: number, zoom: number): Promise<void> {
+  for (const [index, page] of pages.entries()) {
+    expect(await page.evaluate(() => [screenX, outerWidth, devicePixelRatio])).toEqual([index * width, width, expect.closeTo(zoom)]);
+    for (const button of await page.locator('.tab, .demo-bar button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
+    await tidy(page, `window ${index + 1}`);
+  }
+}
+
+/** Saves one picture of windows that are side by side. */
+async function savePicture(pages: readonly Page[], file: string): Promise<void> {
+  const shots: string[] = [];
+  // Playwright's own screenshots ignore the zoom.
+  for (const page of pages) shots.push((await (await page.context().newCDPSession(page)).send('Page.captureScreenshot')).data);
+  const picture = await pages[0]!.evaluate(async (all) => {
+    const images = all.map((shot) => Object.assign(new Image(), { src: `data:image/png;base64,${shot}` }));
+    await Promise.all(images.map((image) => image.decode()));
+    const gap = 8;
+    const { width, height } = images[0]!;
+    const canvas = Object.assign(document.createElement('canvas'), { width: images.length * (width + gap) - gap, height });
+    for (const [index, image] of images.entries()) canvas.getContext('2d')!.drawImage(image, index * (width + gap), 0);
+    return canvas.toDataURL().split(',')[1]!;
+  }, shots);
+  await writeFile(file, picture, 'base64');
+}
+
+test('a visitor buys, prints, shows, crashes the leader and adds a kiosk, without a terminal', REAL_WINDOWS, async ({ windowOf }, info) => {
+  test.setTimeout(180_000);
+  const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
+  const [buy, show, kiosks] = pages;
+  await expectSideBySide(pages, 455, 0.81);
+
+  await sell(buy, 2);
+  await expect(show.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
+  await expect(show.locator('.log-state')).toContainText('1,198 of 1,200 left');
+  const dialog = buy.getByRole('dialog');
+  const print = dialog.getByRole('button', { name: 'Print', exact: true });
+  const place = await print.boundingBox();
+  await print.click();
+  await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
+  expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(place);
+  // A touch beside the finished dialog is not lost.
+  const next = buy.locator('.event').nth(1);
+  await next.click({ force: true });
+  await expect(dialog).toBeHidden();
+  await expect(next).toHaveAttribute('aria-pressed', 'true');
+  await buy.locator('.event').first().click();
+  await expect(result(buy).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+  await savePicture(pages, info.outputPath('start.png'));
+  await cleanInThemes(kiosks, 'the demo');
+
+  const news = kiosks.getByRole('region', { name: 'Latest activity' });
+  await show.evaluate(() => window.kiosk.execute({ op: 'change', change: 'leader', kiosk: 2 }));
+  await expect(news).toContainText('Kiosk 2 leads');
+  await step(show, 'Crash').click();
+  await cleanInThemes(show, 'crash');
+  // The page dies before it can answer.
+  await show
+    .getByRole('button', { name: 'Crash', exact: true })
+    .click()
+    .catch(() => undefined);
+  await expect(news).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
+  await sell(buy, 1);
+  await expect(result(buy)).toContainText('Ticket 3');
+  await step(kiosks, 'Restart').click();
+  const back = await windowOf(2);
+  await expect(back.locator('.log-state')).toContainText('1,197 of 1,200 left');
+
+  const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
+  await expect(add).toBeInViewport({ ratio: 0.99 });
+  await add.click();
+  await expect(news).toContainText('Kiosk 4 joined', { timeout: START_MS });
+  const fourth = await windowOf(4);
+  await sell(fourth, 1);
+  await expect(result(fourth)).toContainText('Ticket 4');
+  await step(kiosks, 'Show').click();
+  await expect(kiosks.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
+});
+
+test.describe(() => {
+  test.use({ desktop: '3840x2160' });
+  test('on a 4K screen the three windows fill it, in larger print', REAL_WINDOWS, async ({ windowOf }) => {
+    await expectSideBySide(await Promise.all([1, 2, 3].map(windowOf)), 1280, 1.6);
+  });
+});
