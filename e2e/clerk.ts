@@ -79,7 +79,7 @@ export async function addClerk(page: Page, name: string, pin: string, may: reado
   for (const permission of may) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
   await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId('clerk-result')).toContainText(`${name} was saved`);
+  await expect(page.getByTestId('toast')).toContainText(`${name} was saved`);
 }
 
 /** Resizes the window and waits until the page has noticed. */

@@ -70,7 +70,7 @@ test('many events, long names and large amounts at 1024 x 600: selection, total 
   );
   await page.reload();
   await resize(app, page, 1024, 600);
-  const tab = (name: 'Programm' | 'Verkauf') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
+  const tab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
   const shown = async (name: string) => {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
     expect.soft(await sticking(page), name).toEqual([]);

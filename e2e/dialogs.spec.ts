@@ -106,7 +106,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
 
   await go(page, 'Sales');
   await button('CSV').click();
-  await expect(page.getByTestId('exported')).toContainText('rows saved as');
+  await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await look('exported');
   await app.evaluate(({ shell }) => {
     shell.openPath = async (file) => {
@@ -130,7 +130,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await look('event-new');
   await put('Cancel');
   await page
-    .getByRole('button', { name: /^Close UC/ })
+    .getByRole('button', { name: /^Stop sales for UC/ })
     .first()
     .click();
   await look('event-close');

@@ -38,7 +38,7 @@ test('the next event is sold first, and a past one only after a manager has reop
     await page.screenshot({ path: info.outputPath('dialog-small.png') });
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel', exact: true }).click();
     await page.getByRole('button', { name: 'Open Last match' }).click();
-    await expect(page.getByTestId('event-result')).toContainText('on sale');
+    await expect(page.getByTestId('toast')).toContainText('on sale');
     await go(page, 'Sell');
     await expect(page.locator('.event .event-name')).toHaveText(['Match of tonight', 'Next match', 'Last match']);
   } finally {

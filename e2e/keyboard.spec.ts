@@ -115,9 +115,9 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.fill('Price of category 1', '20');
   await send();
   await keys.at('New event');
-  await keys.use('Close Gala');
+  await keys.use('Stop sales for Gala');
   await keys.at('Cancel');
-  await keys.use('Close');
+  await keys.use('Stop sales');
   await expect(page.getByTestId('event-gala')).toHaveAttribute('data-open', 'false');
   await keys.use('Open Gala');
   await expect(page.getByTestId('event-gala')).toHaveAttribute('data-open', 'true');
@@ -153,7 +153,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.round('Remove kiosk 1 from the site?');
   await leave();
   await keys.at('Remove kiosk 1');
-  await keys.fill('Kiosk id (1 to 255)', 'x');
+  await keys.fill('Kiosk number (1 to 255)', 'x');
   await keys.press('Enter');
   await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'refused');
 
@@ -162,7 +162,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.to('Today');
   await keys.press('ArrowRight', 'ArrowLeft');
   await keys.use('CSV');
-  await expect(page.getByTestId('exported')).toContainText('rows saved as');
+  await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await keys.use('Log');
   await keys.fill('Go to slot', '1');
   await keys.press('Enter');

@@ -94,7 +94,7 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   // It was all by card.
   await go(page, 'Sales');
   await page.getByTestId('sales').getByRole('button').first().click();
-  await page.getByRole('button', { name: 'Correct payment' }).click();
+  await page.getByRole('button', { name: 'Change payment' }).click();
   await tidy(page, 'correct');
   await page.screenshot({ path: info.outputPath('correct.png') });
   await page.getByRole('dialog').getByRole('button', { name: 'Card', exact: true }).click();

@@ -25,7 +25,7 @@ async function skip(page: Page, seconds: number): Promise<void> {
 /** Saves the report with that button. Resolves with the file that the page names. */
 async function saved(page: Page, button: string, pattern: RegExp): Promise<string> {
   await page.getByRole('button', { name: button, exact: true }).click();
-  const said = page.getByTestId('exported').filter({ hasText: pattern });
+  const said = page.getByTestId('toast').filter({ hasText: pattern });
   await expect(said).toBeVisible();
   return pattern.exec((await said.textContent()) ?? '')![1]!;
 }
@@ -152,7 +152,7 @@ test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one 
   const pdf = await saved(page, 'PDF', /Saved as (.+\.pdf)$/);
   const words = await wordsOf(pdf);
   // Each table has the same total, in the site's currency.
-  for (const part of ['$24.00', 'match', 'Maria', 'Cash', 'Kiosk 1']) expect(words).toContain(part);
+  for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(words).toContain(part);
   expect(words.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // In dark or high-contrast colours the PDF is the same: those colours would not be visible on paper.
   const byDay = await coloursOf(pdf);
@@ -450,7 +450,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await go(page, 'Gate');
   await scan(code);
   await expect(verdict).toContainText('Refunded ticket');
-  await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Don’t admit anybody\./);
+  await expect(verdict).toContainText(/Refunded .* at kiosk 1 by operator\. Do not admit\./);
 });
 
 test('events are created, changed and closed, but never reduced below the sold tickets', async ({ one }) => {
@@ -471,10 +471,10 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Name of category 2').fill('Child');
   await dialog.getByLabel('Price of category 2').fill('0');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId('event-result')).toContainText('final was saved');
+  await expect(page.getByTestId('toast')).toContainText('final was saved');
   await expect(page.getByTestId('event-final')).toContainText('6 of 8 sold');
-  await page.getByRole('button', { name: 'Close match' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).click();
+  await page.getByRole('button', { name: 'Stop sales for match' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Stop sales', exact: true }).click();
   await expect(page.getByTestId('event-match')).toHaveAttribute('data-open', 'false');
   await page.getByRole('button', { name: 'New event' }).click();
   await dialog.getByLabel('Name', { exact: true }).fill('Grand Gala');

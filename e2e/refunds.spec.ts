@@ -24,7 +24,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   const sale = (await details.getAttribute('data-sale'))!;
   const tickets = await page.evaluate((id) => window.kiosk.tickets(id), sale);
   await ask(page, { op: 'admit', code: tickets.ok ? tickets.value[0]!.code : '' });
-  await expect(details).toContainText('used: 1');
+  await expect(details).toContainText('No. 1 used');
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
@@ -36,10 +36,12 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   await page.screenshot({ path: info.outputPath('void.png') });
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await expect(dialog.getByRole('button', { name: 'Refund 0 tickets' })).toBeDisabled();
+  await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await dialog.getByRole('button', { name: /^2 · / }).click();
   await expect(dialog).toContainText('Refund $12.00');
   await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();
-  await expect(details).toContainText('refunded: 2');
+  await expect(page.getByTestId('toast')).toContainText('Give back $12.00 in cash.');
+  await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
   await page.screenshot({ path: info.outputPath('partly.png') });
 

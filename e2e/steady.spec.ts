@@ -100,7 +100,11 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
     if ([1, 4, 10].includes(line + 1)) await steady(`${line + 1} lines`);
   }
+  // The next line slides under the finger, and stays.
+  await page.locator('.cart-line .icon-button').first().dblclick();
+  await expect(page.locator('.cart-line')).toHaveCount(9);
   await page.keyboard.press('Escape');
+  await expect(page.locator('.event').first(), 'the next customer starts with tonight').toHaveAttribute('aria-pressed', 'true');
   for (const sales of ['1 sale is', '2 sales are']) {
     await sell(page, 1, 'UCLA');
     await page.getByRole('button', { name: 'Later' }).click();
@@ -163,8 +167,10 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await addClerk(page, 'Tom Fischer', '0815', ['Sell']);
   await signOut(page, 'Maria Lopez');
   await signIn(page, 'Tom Fischer', '0815');
-  await openShift(page, 10_000);
-  await go(page, 'Sell');
+  // The float is asked for within the first sale.
+  await page.getByRole('button', { name: 'Open a shift' }).click();
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
   const touch = async () => {
     await page.getByRole('button', { name: '1', exact: true }).click();
     await page.getByRole('button', { name: '$20.00 received' }).click();

@@ -40,6 +40,11 @@ test('a finger is enough to type, and the on-screen keyboard gives way to a real
       expect(box.y + box.height, `${width}x${height}`).toBeLessThanOrEqual(top);
     }
   }
+  // Enter leads to the next field. A number is replaced, and a date has keys of its own.
+  await press(page, 'Enter', '4', 'Enter', 'Delete', 'Day: later', 'Hour: earlier', 'Minutes: later');
+  await expect(page.getByLabel('Quantity')).toHaveValue('4');
+  await expect(page.getByLabel('Until')).toHaveValue(/T18:05$/);
+  await cleanInThemes(page, 'date keys');
   await tap(hold);
   await expect(page.getByRole('button', { name: 'Sell to Zoë McCoy' })).toBeVisible();
   await expect(keyboard(page)).toBeHidden();

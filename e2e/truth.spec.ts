@@ -306,7 +306,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await go(page, 'Kiosks');
   await new Keys(page).use(`Make kiosk ${next} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${next} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${next}`).locator('.chip-leader')).toHaveText('leader');
+  await expect(page.getByTestId(`kiosk-${next}`).locator('.chip-leader')).toHaveText('Leader');
   await page.getByRole('button', { name: `Remove kiosk ${leader}` }).click();
   const question = page.getByRole('dialog', { name: `Remove kiosk ${leader} from the site?` });
   await question.getByRole('button', { name: 'Cancel' }).click();

@@ -47,8 +47,8 @@ const READY_MS = 60_000;
 const LEAVE_MS = 6_000;
 /** Time limit for the pictures of windows on a virtual display. */
 const PICTURE_MS = 20_000;
-/** The places on top of the middle, the left and the right window: see main/window/layout.ts. */
-const UPPER_COLUMNS = [5, 4, 6];
+/** The places on top of the left, the middle and the right window: see main/window/layout.ts. */
+const UPPER_COLUMNS = [4, 5, 6];
 
 async function confirmReset(args) {
   if (!existsSync(demoFolder())) return true;
@@ -169,14 +169,14 @@ The buttons at the bottom of each window lead the way:
 
   Buy            choose a number, then Sell; the tickets are printed to a PDF
   Show           the state and the committed log: every sale appears in every window
-  Add kiosk      starts a further kiosk and makes it a member
+  Add kiosk      starts another kiosk and makes it a member
   Crash          or close the window: that kills its process like a power cut; ${sellOn}
   Restart        brings the kiosk back, and so does npm run kiosk -- 2
   Command line   npm run -s client -- 1 buy 2    or show, status, help
 
 Data: ${demoFolder()}
 Runtime: Electron ${runtimeVersion()}${isFallback() ? ' (the fallback: for development and tests, not for production)' : ''}
-Ctrl-C stops them all. Their data are kept. See also npm start -- --help`);
+Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
   if (pictures.length > 0)
     say(
       `\nThere is no display, so the windows are on a virtual one. Their current pictures are\n${pictures.map((file) => `  ${file}`).join('\n')}`,
@@ -255,7 +255,7 @@ async function main() {
       say('\nStopping the kiosks ...');
       await leave(kiosks);
       await display?.stop();
-      say('Stopped. Their data are kept; npm start opens them again.');
+      say('Stopped. Their data is kept; npm start opens them again.');
       const busy = await busyKiosks(site, ALL_KIOSKS);
       if (busy.length > 0)
         say(`Still running in other terminals: ${busy.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);

@@ -5,19 +5,19 @@ import type { ClerkRequest } from '../../shared/commands/clerk';
 import type { KioskView } from '../../shared/service';
 import { useApproved } from '../common/Approval';
 import { type Fault, refusalFault } from '../common/Fault';
+import { toast } from '../common/Toast';
 import { messages } from '../messages';
 import { ClerkDialog } from './ClerkDialog';
 
 /** The clerks of the site and their permissions. */
 export function ClerksScreen({ view }: { view: KioskView }) {
   const [editing, setEditing] = useState<ClerkView | 'new' | null>(null);
-  const [said, setSaid] = useState<string | null>(null);
   const approved = useApproved(view);
   const run = async (action: ClerkRequest['action'], name: string): Promise<Fault | 'nobody' | null> => {
     const answer = await approved.run({ op: 'clerk', action });
     if (answer === null) return 'nobody';
     if (!answer.ok) return refusalFault(answer);
-    setSaid(messages.clerks.saved(name));
+    toast(messages.clerks.saved(name));
     return null;
   };
   return (
@@ -31,11 +31,6 @@ export function ClerksScreen({ view }: { view: KioskView }) {
           </button>
         </div>
       </div>
-      {said !== null && (
-        <p className="job job-good" role="status" data-testid="clerk-result">
-          <span>{said}</span>
-        </p>
-      )}
       {view.desk.clerks.length === 0 && (
         <div className="empty">
           <h3>{messages.clerks.none}</h3>

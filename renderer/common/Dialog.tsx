@@ -35,7 +35,7 @@ export function Dialog({ title, finished = false, onClose, children }: DialogPro
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
-    <dialog onClick={touched} ref={ref} className="dialog" aria-labelledby={heading} onClose={closed}>
+    <dialog data-finished={finished} onClick={touched} ref={ref} className="dialog" aria-labelledby={heading} onClose={closed}>
       <h2 id={heading}>{title}</h2>
       {children}
     </dialog>

@@ -1,3 +1,7 @@
+import type { EventState } from '../../shared/answers';
+import { byDate } from '../../shared/life';
+import { siteTime } from './siteTime';
+
 /** The value of the first option, which leaves nothing out. */
 export const ALL = '';
 
@@ -25,4 +29,9 @@ export function Picker({ label, value, onValue, all, children }: PickerProps) {
       </select>
     </label>
   );
+}
+
+/** Events as options, the next one first. */
+export function eventOptions(events: readonly EventState[]): PickerProps['children'] {
+  return byDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }

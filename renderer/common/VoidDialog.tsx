@@ -9,6 +9,7 @@ import { Dialog, DialogActions } from './Dialog';
 import { type Fault, FaultLine, refusalFault } from './Fault';
 import { money } from './format';
 import { severalEvents } from './orderText';
+import { toast } from './Toast';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
@@ -25,6 +26,15 @@ interface VoidDialogProps {
 function paidBack(cash: number, card: number, currency: string): string {
   if (cash > 0 && card > 0) return messages.payment.parts(money(cash, currency), money(card, currency));
   return messages.payment.kinds[card > 0 ? 'card' : 'cash'];
+}
+
+/** What the clerk still has to do. */
+function refundedText(cash: number, card: number, currency: string): string {
+  return [
+    messages.voiding.done,
+    ...(cash > 0 ? [messages.voiding.giveBack(money(cash, currency))] : []),
+    ...(card > 0 ? [messages.result.backByCard(money(card, currency))] : []),
+  ].join(' ');
 }
 
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk may not do it alone. */
@@ -60,8 +70,10 @@ export function VoidDialog({ sale: shown, view, reason: given = '', event: only,
     });
     setBusy(false);
     if (answer === null) return;
-    if (answer.ok) onClose();
-    else {
+    if (answer.ok) {
+      onClose();
+      toast(refundedText(cash, card, view.site.currency));
+    } else {
       setSaid(refusalFault(answer));
       // Somebody may have changed the sale meanwhile.
       unwrap(bridge.sale(sale.sale)).then(
@@ -135,7 +147,9 @@ interface TicketChoiceProps {
 }
 
 function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
-  const toggle = (key: string) => onKept(new Set(kept.has(key) ? [...kept].filter((other) => other !== key) : [...kept, key]));
+  // While "all" is chosen, a touch on a ticket means that one alone.
+  const others = kept.size === 0 ? tickets.map(({ key }) => key) : [...kept];
+  const toggle = (key: string) => onKept(new Set(others.includes(key) ? others.filter((other) => other !== key) : [...others, key]));
   return (
     <fieldset className="options" data-testid="void-tickets">
       <legend className="label">{messages.voiding.tickets}</legend>
@@ -148,7 +162,7 @@ function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
         {messages.voiding.all(tickets.length)}
       </button>
       {tickets.map(({ key, text, used }) => (
-        <button key={key} type="button" className="choice" aria-pressed={!kept.has(key)} onClick={() => toggle(key)}>
+        <button key={key} type="button" className="choice" aria-pressed={kept.size > 0 && !kept.has(key)} onClick={() => toggle(key)}>
           {used ? `${text} · ${messages.voiding.wasUsed}` : text}
         </button>
       ))}

@@ -1,5 +1,6 @@
 import { type Day, dateInput, dayOf, dayOn } from '../../shared/day';
 import { messages } from '../messages';
+import { DateField } from './DateField';
 
 /** The period that is shown. */
 export const SPANS = ['today', 'yesterday', 'day', 'all'] as const;
@@ -24,11 +25,8 @@ export function timeOf({ span, date }: SpanChoice, now: number, timeZone: string
 }
 
 /** The selected day. */
-export function DayField({ time, onTime }: { time: SpanChoice; onTime: (time: SpanChoice) => void }) {
+export function DayField({ time, timeZone, onTime }: { time: SpanChoice; timeZone: string; onTime: (time: SpanChoice) => void }) {
   return (
-    <label className="field day-field">
-      <span>{messages.sales.day}</span>
-      <input type="date" value={time.date} onChange={(change) => onTime({ ...time, date: change.target.value })} />
-    </label>
+    <DateField type="date" label={messages.sales.day} timeZone={timeZone} value={time.date} onValue={(date) => onTime({ ...time, date })} />
   );
 }

@@ -2,6 +2,7 @@ import { bridge, unwrap } from './bridge';
 import { useEffect } from './effects';
 import { isTicket, NO_SCAN, NOBODY, type Scan, scanned, typed } from './scanner';
 import { TAKES_SCANS } from './useScannerField';
+import { writeField } from './writeField';
 
 let handler: ((code: string) => void) | null = null;
 
@@ -42,7 +43,7 @@ export function catchScans(): void {
       key.preventDefault();
       key.stopPropagation();
       // The first letters are in the field already.
-      if (!known && field !== null && field.value !== null) write(field.element, field.value);
+      if (!known && field !== null && field.value !== null) writeField(field.element, field.value);
       if (key.key !== 'Enter') return;
       if (isTicket(scan)) void deliver(scan);
       scan = NO_SCAN;
@@ -61,10 +62,4 @@ async function deliver({ keys, text }: Scan): Promise<void> {
 /** What is in a field; null for other elements. */
 function textIn(element: Element): string | null {
   return 'value' in element ? String(element.value) : element.getAttribute('aria-valuenow');
-}
-
-/** Changes a field as if somebody had typed: React ignores a value that is only assigned. */
-function write(element: Element, value: string): void {
-  Object.getOwnPropertyDescriptor(Object.getPrototypeOf(element), 'value')?.set?.call(element, value);
-  for (const name of ['input', 'change']) element.dispatchEvent(new InputEvent(name, { bubbles: true, data: value }));
 }

@@ -2,12 +2,15 @@ import { CalendarX, Plus, X } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { EventState } from '../../shared/answers';
 import type { EventAction } from '../../shared/commands/event';
+import { byDate } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
+import { DateField } from '../common/DateField';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { type Fault, FaultLine, slip } from '../common/Fault';
 import { decimalComma } from '../common/format';
+import { siteTime } from '../common/siteTime';
 import { messages } from '../messages';
-import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, TIMES } from './eventForm';
+import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, newFormLike, type TIMES } from './eventForm';
 
 interface EventDialogProps {
   /** Null for a new event. */
@@ -23,12 +26,23 @@ interface EventDialogProps {
 /** Name, time, capacity and prices of an event. All changes are saved as one log entry. */
 export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
-  const [form, setForm] = useState<EventForm>(() => formOf(event, view.site, decimalComma()));
+  const [form, setForm] = useState<EventForm>(() =>
+    event === null
+      ? newFormLike(formOf(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma()))
+      : formOf(event, view.site, decimalComma()),
+  );
   const [said, setSaid] = useState<Fault | null>(null);
   const [busy, setBusy] = useState(false);
-  const set = (part: Partial<EventForm>) => setForm((old) => ({ ...old, ...part }));
+  const set = (part: Partial<EventForm>) => {
+    setForm((old) => ({ ...old, ...part }));
+    setSaid(null);
+  };
   const setCategory = (key: number, part: Partial<CategoryForm>) =>
     set({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...part } : category)) });
+
+  const timeField = (time: (typeof TIMES)[number]) => (
+    <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => set({ [time]: value })} />
+  );
 
   const submit = async (submitted: FormEvent) => {
     submitted.preventDefault();
@@ -65,12 +79,7 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
           />
         </label>
         <div className="form-pair">
-          {TIMES.map((time) => (
-            <label key={time} className="field">
-              <span>{messages.events.times[time]}</span>
-              <input type="datetime-local" value={form[time]} onChange={(typed) => set({ [time]: typed.target.value })} />
-            </label>
-          ))}
+          {timeField('starts')}
           <label className="field">
             <span>{messages.events.capacity}</span>
             <input
@@ -81,12 +90,7 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
             />
           </label>
         </div>
-        <p className="hint">{messages.events.timesHint(timeZone)}</p>
         {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
-        <label className="check">
-          <input type="checkbox" checked={form.reentry} onChange={(change) => set({ reentry: change.target.checked })} />
-          <span>{messages.events.reentry}</span>
-        </label>
         <fieldset className="category-rows">
           <legend className="label">{messages.events.categories(currency)}</legend>
           {form.categories.map((category, index) => (
@@ -96,12 +100,14 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
                 placeholder={messages.events.categoryHint}
                 autoComplete="off"
                 maxLength={80}
+                autoCapitalize="words"
                 value={category.name}
                 onChange={(typed) => setCategory(category.key, { name: typed.target.value })}
               />
               <input
                 aria-label={messages.events.categoryPrice(index + 1)}
                 className="category-price"
+                placeholder={messages.sell.price}
                 inputMode="decimal"
                 autoComplete="off"
                 value={category.price}
@@ -145,6 +151,15 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
             </button>
           )}
         </fieldset>
+        <div className="form-pair">
+          {timeField('ends')}
+          {timeField('salesEnd')}
+        </div>
+        <p className="hint">{messages.events.timesHint(timeZone)}</p>
+        <label className="check">
+          <input type="checkbox" checked={form.reentry} onChange={(change) => set({ reentry: change.target.checked })} />
+          <span>{messages.events.reentry}</span>
+        </label>
         {event !== null && event.cancelled !== true && (
           <button type="button" className="button event-cancel" onClick={() => onCancel(event)}>
             <CalendarX aria-hidden="true" />

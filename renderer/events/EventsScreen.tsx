@@ -7,9 +7,10 @@ import { byDate, isOver, type Phase, phaseOf } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
 import { useApproved } from '../common/Approval';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultText, refusalFault } from '../common/Fault';
+import { type Fault, refusalFault } from '../common/Fault';
 import { fullDate, money, number } from '../common/format';
 import { stockOf } from '../common/stock';
+import { toast } from '../common/Toast';
 import { useNow } from '../common/useNow';
 import { messages } from '../messages';
 import { EventDialog } from './EventDialog';
@@ -20,21 +21,20 @@ const MS_PER_MINUTE = 60_000;
 export function EventsScreen({ view }: { view: KioskView }) {
   const [editing, setEditing] = useState<EventState | 'new' | null>(null);
   const [ending, setEnding] = useState<Ending | null>(null);
-  const [said, setSaid] = useState<string | Fault | null>(null);
   const approved = useApproved(view);
   const now = useNow(MS_PER_MINUTE);
   const run = async (action: EventAction, done: string): Promise<Fault | 'nobody' | null> => {
     const answer = await approved.run({ op: 'event', action });
     if (answer === null) return 'nobody';
     if (answer.ok) {
-      setSaid(done);
+      toast(done);
       return null;
     }
     return refusalFault(answer);
   };
   const open = async (event: EventState) => {
     const failure = await run({ kind: 'open', event: event.id }, messages.events.opened(event.name));
-    if (failure !== null && failure !== 'nobody') setSaid(failure);
+    if (failure !== null && failure !== 'nobody') toast(failure);
   };
   const events = byDate(view.events, now);
   const coming = events.filter((event) => !isOver(event, now));
@@ -62,15 +62,6 @@ export function EventsScreen({ view }: { view: KioskView }) {
           </button>
         </div>
       </div>
-      {said !== null && (
-        <p
-          className={`job ${typeof said === 'string' ? 'job-good' : 'job-bad'}`}
-          role={typeof said === 'string' ? 'status' : 'alert'}
-          data-testid="event-result"
-        >
-          {typeof said === 'string' ? <span>{said}</span> : <FaultText fault={said} />}
-        </p>
-      )}
       {view.events.length === 0 && (
         <div className="empty">
           <h3>{messages.sell.noEvents}</h3>
@@ -105,7 +96,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
             setEnding(null);
             const done = kind === 'close' ? messages.events.closed(event.name) : messages.events.cancelled(event.name);
             void run({ kind, event: event.id }, done).then((failure) => {
-              if (failure !== null && failure !== 'nobody') setSaid(failure);
+              if (failure !== null && failure !== 'nobody') toast(failure);
             });
           }}
         />

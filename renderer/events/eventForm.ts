@@ -64,6 +64,18 @@ export function formOf(event: EventState | null, { timeZone, currency }: FormSit
   };
 }
 
+/** The form for a new event with the capacity and the prices of another: they rarely change within a season. */
+export function newFormLike(other: EventForm): EventForm {
+  return {
+    ...other,
+    name: '',
+    starts: '',
+    ends: '',
+    salesEnd: '',
+    categories: other.categories.map((category) => ({ ...category, id: null })),
+  };
+}
+
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormMistake };
 
 /** The command for the log; null if nothing was changed. */

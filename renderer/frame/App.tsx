@@ -4,6 +4,7 @@ import type { KioskView } from '../../shared/service';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { FaultCode, ThisKiosk } from '../common/Fault';
+import { Toast } from '../common/Toast';
 import { useSettings } from '../common/useSettings';
 import { useConsole } from '../console/useConsole';
 import { useNews } from '../kiosks/news';
@@ -149,7 +150,6 @@ function Kiosk({ view }: { view: KioskView }) {
                   sale={sale}
                   printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, underWay) : 'notPrinted'}
                   onPrint={setPrinting}
-                  onShift={() => setScreen('shift')}
                 />
               ) : (
                 <OtherScreen
@@ -172,6 +172,7 @@ function Kiosk({ view }: { view: KioskView }) {
           ) : (
             <SignInScreen view={view} key={state} />
           )}
+          <Toast key={`${state} ${screen}`} />
         </main>
         {view.desk.demo && inside && screens.includes('kiosks') && <DemoBar view={view} screen={screen} onScreen={setScreen} />}
       </div>

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/service';
 import { bridge } from '../common/bridge';
 import { Dialog, DialogActions } from '../common/Dialog';
+import { toast } from '../common/Toast';
 import { windowMode } from '../common/windowMode';
 import { isMember } from '../kiosks/standing';
 import { messages } from '../messages';
@@ -33,7 +34,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           icon={step.icon}
           {...demo[step.screen]}
           current={step.screen === screen}
-          onClick={() => onScreen(step.screen)}
+          onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onScreen(step.screen))}
         />
       ))}
       <Step icon={Zap} {...demo.crash} onClick={() => setCrashing(true)} />

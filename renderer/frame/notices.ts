@@ -43,6 +43,8 @@ export function stateNotices(
       title: view.role === 'learner' && !view.lostData ? messages.state.learner : messages.majority[view.connection],
       text: fresh?.confirmed === false ? `${why}. ${messages.state.lastKnown(fresh.ageSeconds)}` : why,
     });
+  else if (view.role === 'learner' && !view.lostData && !starting)
+    notices.push({ id: 'learner', kind: 'note', title: messages.state.learner });
   for (const { id, self, standing } of view.kiosks)
     if (standing === 'lost')
       notices.push({

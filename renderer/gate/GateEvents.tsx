@@ -3,7 +3,7 @@ import { dayOf } from '../../shared/day';
 import { isOnDay } from '../../shared/gate';
 import type { KioskView } from '../../shared/service';
 import { fullDate, number } from '../common/format';
-import { ALL, Picker } from '../common/Picker';
+import { ALL, eventOptions, Picker } from '../common/Picker';
 import { useNow } from '../common/useNow';
 import { messages } from '../messages';
 
@@ -36,7 +36,7 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
         onValue={(event) => onGate(event === ALL ? null : event)}
         all={messages.gate.today}
       >
-        {view.events.map(({ id, name }) => ({ value: id, label: name }))}
+        {eventOptions(view.events)}
       </Picker>
       <ul data-testid="gate-events">
         {events.map((event) => (

@@ -6,7 +6,7 @@ import { CODE_LETTERS_MAX } from '../../shared/constants';
 import type { KioskView } from '../../shared/service';
 import { failed, useApproved } from '../common/Approval';
 import { bridge, unwrap } from '../common/bridge';
-import { logTime } from '../common/format';
+import { clockTime } from '../common/format';
 import { Segmented } from '../common/Segmented';
 import { siteTime } from '../common/siteTime';
 import { play } from '../common/sound';
@@ -123,19 +123,22 @@ export function GateScreen({ view }: { view: KioskView }) {
           )}
         </section>
         <section className="gate-earlier" aria-label={messages.gate.earlier}>
-          {last !== undefined && isUndoable(last.answer) && (
-            <button type="button" className="button" onClick={() => void undo(last)}>
-              <Undo2 aria-hidden="true" />
-              {messages.gate.undo}
-            </button>
-          )}
+          <button
+            type="button"
+            className="button"
+            disabled={last === undefined || !isUndoable(last.answer)}
+            onClick={() => last && void undo(last)}
+          >
+            <Undo2 aria-hidden="true" />
+            {messages.gate.undo}
+          </button>
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
             {earlier.map(({ key, at, answer }) => (
               <li key={key} className={`gate-row gate-row-${toneOf(answer)}`}>
                 <span>{titleOf(answer)}</span>
-                <span className="gate-time">{logTime(at, view.site.timeZone)}</span>
+                <span className="gate-time">{clockTime(new Date(at), view.site.timeZone)}</span>
               </li>
             ))}
           </ul>

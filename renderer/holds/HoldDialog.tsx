@@ -3,6 +3,7 @@ import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants'
 import { isoAtSite, localInput } from '../../shared/day';
 import type { KioskView } from '../../shared/service';
 import { bridge, unwrap } from '../common/bridge';
+import { DateField } from '../common/DateField';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
 import { siteTime } from '../common/siteTime';
@@ -42,41 +43,38 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
     <Dialog title={messages.holds.make} onClose={onClose}>
       <p>{messages.holds.text}</p>
       <form className="form" id="hold" onSubmit={submit}>
-        <label className="field">
-          <span>{messages.holds.name}</span>
-          <input
-            autoComplete="off"
-            autoCapitalize="words"
-            maxLength={HOLDER_LETTERS_MAX}
-            value={name}
-            onChange={(typed) => setName(typed.target.value)}
-          />
-        </label>
-        <label className="field">
-          <span>{messages.sales.event}</span>
-          <select
-            value={event}
-            onChange={(chosen) => {
-              setEvent(chosen.target.value);
-              setUntil(usual(chosen.target.value));
-            }}
-          >
-            {events.map((other) => (
-              <option key={other.id} value={other.id}>
-                {other.name}
-              </option>
-            ))}
-          </select>
-        </label>
         <div className="form-pair">
+          <label className="field">
+            <span>{messages.holds.name}</span>
+            <input
+              autoComplete="off"
+              autoCapitalize="words"
+              maxLength={HOLDER_LETTERS_MAX}
+              value={name}
+              onChange={(typed) => setName(typed.target.value)}
+            />
+          </label>
           <label className="field">
             <span>{messages.sell.quantity}</span>
             <input inputMode="numeric" autoComplete="off" value={n} onChange={(typed) => setN(typed.target.value)} />
           </label>
           <label className="field">
-            <span>{messages.holds.untilWhen}</span>
-            <input type="datetime-local" value={until} onChange={(typed) => setUntil(typed.target.value)} />
+            <span>{messages.sales.event}</span>
+            <select
+              value={event}
+              onChange={(chosen) => {
+                setEvent(chosen.target.value);
+                setUntil(usual(chosen.target.value));
+              }}
+            >
+              {events.map((other) => (
+                <option key={other.id} value={other.id}>
+                  {other.name}
+                </option>
+              ))}
+            </select>
           </label>
+          <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <FaultLine fault={said} />
       </form>

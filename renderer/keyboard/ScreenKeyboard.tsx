@@ -3,6 +3,8 @@ import { type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useLayoutEffect } from '../common/effects';
 import { messages } from '../messages';
+import { DateKeys } from './DateKeys';
+import { Key } from './Key';
 import { useTypingField } from './useTypingField';
 import './keyboard.css';
 
@@ -14,12 +16,37 @@ const LAYERS = {
 } as const;
 type Layer = keyof typeof LAYERS;
 
-/** The on-screen keyboard for all text fields of a page. */
+/** The on-screen keyboard for all text and date fields of a page. */
 export function ScreenKeyboard() {
-  const [field, hide] = useTypingField();
+  const [field, moveTo] = useTypingField();
+  useLayoutEffect(() => {
+    field?.scrollIntoView({ block: 'nearest' });
+  }, [field]);
   if (field === null) return null;
-  // Nothing outside a modal dialog can be touched. And this way the keyboard disappears with its field.
-  return createPortal(<Keys field={field} onHide={hide} />, field.closest('dialog') ?? field.closest('form, .page') ?? document.body);
+  const enter = () => {
+    const dialog = field.closest('dialog');
+    if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
+    // A dialog has more fields, and its own button.
+    const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
+    moveTo(fields[fields.indexOf(field) + 1] ?? null);
+  };
+  const Keys = field.type === 'text' ? TextKeys : DateKeys;
+  return createPortal(
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
+    <section
+      className="keyboard"
+      aria-label={messages.keyboard.title}
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={(event) => event.stopPropagation()}
+    >
+      <Keys field={field}>
+        <Key name={messages.keyboard.hide} icon={<KeyboardOff />} onPress={() => moveTo(null)} />
+        <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
+      </Keys>
+    </section>,
+    // Nothing outside a modal dialog can be touched. And this way the keyboard disappears with its field.
+    field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
+  );
 }
 
 /** Whether a field for names expects a capital letter at its caret. */
@@ -27,13 +54,16 @@ function startsName({ autocapitalize, value, selectionStart }: HTMLInputElement)
   return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
 }
 
-function Keys({ field, onHide }: { field: HTMLInputElement; onHide: () => void }) {
+/** @param children the last keys of the bottom row */
+function TextKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
   const [layer, setLayer] = useState<Layer>('abc');
   const [shift, setShift] = useState(false);
   useLayoutEffect(() => {
-    setLayer(field.inputMode === 'numeric' || field.inputMode === 'decimal' ? '123' : 'abc');
+    const isNumber = field.inputMode === 'numeric' || field.inputMode === 'decimal';
+    setLayer(isNumber ? '123' : 'abc');
     setShift(startsName(field));
-    field.scrollIntoView({ block: 'nearest' });
+    // A number is replaced, not continued.
+    if (isNumber) field.select();
   }, [field]);
 
   // Only `execCommand` edits as a real key does: at the caret, within the field's length, and with an input event.
@@ -42,11 +72,6 @@ function Keys({ field, onHide }: { field: HTMLInputElement; onHide: () => void }
     document.execCommand(command, false, text);
     setShift(startsName(field));
     if (layer === 'àé') setLayer('abc');
-  };
-  const enter = () => {
-    // A dialog has more fields, and its own button.
-    if (field.closest('dialog') === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
-    onHide();
   };
   const [top, middle, bottom] = LAYERS[layer]()
     .split(' ')
@@ -57,13 +82,7 @@ function Keys({ field, onHide }: { field: HTMLInputElement; onHide: () => void }
       }),
     );
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
-    <section
-      className="keyboard"
-      aria-label={messages.keyboard.title}
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={(event) => event.stopPropagation()}
-    >
+    <>
       <div>{top}</div>
       <div>{middle}</div>
       <div>
@@ -76,26 +95,8 @@ function Keys({ field, onHide }: { field: HTMLInputElement; onHide: () => void }
           <Key key={name} name={name} on={name === layer} onPress={() => setLayer(name)} />
         ))}
         <Key name={messages.keyboard.space} icon={<Space />} wide onPress={() => edit('insertText', ' ')} />
-        <Key name={messages.keyboard.hide} icon={<KeyboardOff />} onPress={onHide} />
-        <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
+        {children}
       </div>
-    </section>
-  );
-}
-
-interface KeyProps {
-  readonly name: string;
-  readonly icon?: ReactNode;
-  /** For keys that stay pressed. */
-  readonly on?: boolean;
-  readonly wide?: boolean;
-  readonly onPress: () => void;
-}
-
-function Key({ name, icon, on, wide, onPress }: KeyProps) {
-  return (
-    <button type="button" tabIndex={-1} aria-label={name} aria-pressed={on} data-wide={wide} onClick={onPress}>
-      {icon ?? name}
-    </button>
+    </>
   );
 }

@@ -6,19 +6,19 @@ const BY_HAND_MS = { least: 60, most: 1_000 };
 /** This many letters in a row at that pace prove a real keyboard. */
 const PROOF_LETTERS = 3;
 
-/** The text field with the focus. Fields for PINs have a keypad of their own. */
+/** The text or date field with the focus. Fields for PINs have a keypad of their own. */
 function focusedField(): HTMLInputElement | null {
   const { activeElement: field } = document;
-  return field instanceof HTMLInputElement && field.type === 'text' ? field : null;
+  return field instanceof HTMLInputElement && ['text', 'date', 'datetime-local'].includes(field.type) ? field : null;
 }
 
 /**
- * The field that needs the on-screen keyboard, and a function that hides the keyboard.
+ * The field that needs the on-screen keyboard, and a function that moves on to another field, or with null to none.
  *
  * A page can't ask whether there is a real keyboard, and some touchscreens pose as a mouse. So a finger always gets the on-screen one, and
  * a mouse gets it until somebody has typed on a real one.
  */
-export function useTypingField(): readonly [HTMLInputElement | null, () => void] {
+export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => {
     let hasKeyboard = false;
@@ -28,7 +28,6 @@ export function useTypingField(): readonly [HTMLInputElement | null, () => void]
     const onClick = ({ target, pointerType }: PointerEvent) => {
       if (pointerType === '' || !(target instanceof Element)) return;
       const byFinger = pointerType !== 'mouse';
-      if (byFinger && target instanceof HTMLInputElement && target.type.startsWith('date')) target.showPicker();
       const focused = focusedField();
       const openedDialog = focused?.closest('dialog')?.contains(target) === false && target.isConnected;
       const wanted = target === focused ? byFinger || !hasKeyboard : byFinger && openedDialog;
@@ -49,5 +48,9 @@ export function useTypingField(): readonly [HTMLInputElement | null, () => void]
       window.removeEventListener('keydown', onKey, true);
     };
   }, []);
-  return [field, () => setField(null)];
+  const moveTo = (next: HTMLElement | null) => {
+    next?.focus();
+    setField(next === null ? null : focusedField());
+  };
+  return [field, moveTo];
 }

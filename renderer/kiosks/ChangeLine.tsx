@@ -2,6 +2,7 @@ import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
 import type { ProgressAnswer } from '../../shared/answers';
 import type { PendingView } from '../../shared/service';
 import { FaultText, refusalFault } from '../common/Fault';
+import { singleTap } from '../common/singleTap';
 import { useNow } from '../common/useNow';
 import { messages } from '../messages';
 import { type ChangeRequest, kindOf, stepsOf } from './change';
@@ -102,7 +103,7 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
 /** The site keeps trying to add a kiosk until the change is withdrawn. */
 function TakeBack({ onTakeBack }: { onTakeBack: () => void }) {
   return (
-    <button type="button" className="button" onClick={onTakeBack}>
+    <button type="button" className="button" onClick={singleTap(onTakeBack)}>
       {messages.kiosks.takeBack}
     </button>
   );

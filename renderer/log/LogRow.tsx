@@ -5,6 +5,9 @@ import { logTime } from '../common/format';
 import { messages } from '../messages';
 import { COMMAND_TEXTS, eventName, type SiteTerms } from './commandText';
 
+/** Request ids that a window, a kiosk or its print queue made up. They say nothing to a reader, so they are only a tooltip. */
+const GENERATED_ID = /^(w|k|qk-)\d+-/;
+
 interface LogRowProps {
   readonly slot: number;
   /** Null while it is loading. */
@@ -32,8 +35,9 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       <span className="log-text">
         {entry === null ? messages.log.loading : <EntryText entry={entry} terms={terms} />}
         {first !== undefined && (
-          <span className="quiet request">
-            {first.clerk} · {first.requestId}
+          <span className="quiet request" title={first.requestId}>
+            {terms.clerks.find(({ id }) => id === first.clerk)?.name ?? first.clerk}
+            {!GENERATED_ID.test(first.requestId) && ` · ${first.requestId}`}
             {more.length > 0 && ` · ${messages.log.more(more.length)}`}
           </span>
         )}
@@ -108,10 +112,10 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
   const { asked, done } = COMMAND_TEXTS[op];
   return (
     <span className="log-command">
+      {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}
       <strong>{asked(command, terms)}</strong>
       <span className="quiet"> → </span>
       <span className={result.ok ? 'log-good' : 'log-bad'}>{result.ok ? done(command) : messages.log.refused(result.reason)}</span>
-      {result.duplicate === true && <span className="quiet"> ({messages.log.duplicate})</span>}
     </span>
   );
 }

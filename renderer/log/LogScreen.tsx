@@ -18,7 +18,7 @@ import { useLog } from './useLog';
 import { useLogFilter } from './useLogFilter';
 
 /** Height of a row. The style sheet has the same. */
-const ROW_PX = 72;
+const ROW_PX = 64;
 const OVERSCAN = 8;
 /** Matches that a filter loads beyond the visible ones. */
 const FILTER_AHEAD = 100;
@@ -46,7 +46,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const matches = event === null ? null : (filter.scan?.matches ?? []);
   const listed = matches === null ? foldedRows(stretch, log.folds) : listedRows(matches);
   const { count } = listed;
-  const terms = { ...view.site, events: view.events };
+  const terms = { ...view.site, events: view.events, clerks: view.desk.clerks };
 
   const rows = useVirtualizer({
     count,

@@ -1,9 +1,8 @@
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { EventState } from '../../shared/answers';
+import { ALL, eventOptions, Picker } from '../common/Picker';
 import { messages } from '../messages';
-
-const ALL = '';
 
 interface LogToolsProps {
   readonly events: readonly EventState[];
@@ -26,17 +25,14 @@ export function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }:
   };
   return (
     <form className="log-tools" onSubmit={jump}>
-      <label className="field log-filter">
-        <span>{messages.log.filter}</span>
-        <select value={event ?? ALL} onChange={(change) => onEvent(change.target.value === ALL ? null : change.target.value)}>
-          <option value={ALL}>{messages.log.allEvents}</option>
-          {events.map(({ id, name }) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Picker
+        label={messages.log.filter}
+        value={event ?? ALL}
+        all={messages.log.allEvents}
+        onValue={(id) => onEvent(id === ALL ? null : id)}
+      >
+        {eventOptions(events)}
+      </Picker>
       <button type="button" className="button" aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
         <ArrowUpToLine aria-hidden="true" />
         <span>{messages.log.newest}</span>

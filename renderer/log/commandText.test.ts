@@ -3,7 +3,7 @@ import type { LoggedAction, LoggedCommand } from '../../shared/answers';
 import { setLanguage } from '../messages';
 import { COMMAND_TEXTS } from './commandText';
 
-const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [] };
+const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
 const LOGGED = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0, result: { ok: true } } satisfies Partial<LoggedCommand>;
 const MADE: LoggedAction = {
   op: 'event',

@@ -5,10 +5,11 @@ import { fullDate, money } from '../common/format';
 import { orderText } from '../common/orderText';
 import { type Language, language, messages } from '../messages';
 
-/** How this site writes money, dates and events. */
+/** How this site writes money, dates and names. */
 export interface SiteTerms {
   readonly currency: string;
   readonly timeZone: string;
+  readonly clerks: readonly { readonly id: string; readonly name: string }[];
   readonly events: readonly EventState[];
 }
 
@@ -131,7 +132,9 @@ function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string
   return translated({ en: `${originals} originals, ${again} copies`, de: `${originals} Originale, ${again} Kopien` });
 }
 
-function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], { currency, timeZone }: SiteTerms): string {
+function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], terms: SiteTerms): string {
+  const { currency, timeZone } = terms;
+  const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
   const prices = (some: readonly { readonly price: number; readonly what: string }[]) =>
     some.map(({ what, price }) => `${what} ${price === 0 ? messages.sell.free : money(price, currency)}`).join(', ');
   const named = (some: readonly CategorySpec[]) =>
@@ -140,18 +143,18 @@ function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], { c
       .join(', ');
   switch (action.kind) {
     case 'open':
-      return translated({ en: `Event ${action.event} opened`, de: `Veranstaltung ${action.event} geöffnet` });
+      return translated({ en: `Event ${event} opened`, de: `Veranstaltung ${event} geöffnet` });
     case 'close':
-      return translated({ en: `Event ${action.event} closed`, de: `Veranstaltung ${action.event} geschlossen` });
+      return translated({ en: `Event ${event} closed`, de: `Veranstaltung ${event} geschlossen` });
     case 'cancel':
-      return translated({ en: `Event ${action.event} cancelled`, de: `Veranstaltung ${action.event} abgesagt` });
+      return translated({ en: `Event ${event} cancelled`, de: `Veranstaltung ${event} abgesagt` });
     case 'create': {
-      const { id, capacity, categories } = action.event;
+      const { capacity, categories } = action.event;
       const what = parts(countText(capacity), named(categories));
-      return translated({ en: `Event ${id} created: ${what}`, de: `Veranstaltung ${id} angelegt: ${what}` });
+      return translated({ en: `Event ${event} created: ${what}`, de: `Veranstaltung ${event} angelegt: ${what}` });
     }
     case 'change': {
-      const { event, name, starts, ends, salesEnd, capacity, reentry, categories } = action;
+      const { name, starts, ends, salesEnd, capacity, reentry, categories } = action;
       const what = parts(
         name === undefined ? '' : nameText(name),
         starts === undefined ? '' : startsText(starts, timeZone),

@@ -65,13 +65,13 @@ export function whyDe(cause: NotSelling, kiosk: number): string {
     case 'disagreement':
       return saidDe(cause.said);
     case 'connecting':
-      return 'wartet, bis sich ein Kiosk der Anlage meldet';
+      return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
-      return 'die Verkäufe dieser Anlage sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, sie wiederherstellen (Handbuch für den Betrieb, „Everything is lost“)';
+      return 'die Verkäufe dieses Standorts sind weder hier noch bei einem erreichbaren Kiosk: einen starten, der sie hat; gibt es keinen, sie wiederherstellen (Handbuch für den Betrieb, „Everything is lost“)';
     case 'founding':
-      return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um die Anlage zu eröffnen`;
+      return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return `Kiosk ${kiosk} wurde mit Eintrag ${cause.slot} aus der Anlage entfernt; zum Verkaufen wieder aufnehmen`;
+      return `Kiosk ${kiosk} wurde mit Eintrag ${cause.slot} vom Standort entfernt; zum Verkaufen wieder aufnehmen`;
     case 'fetching':
       return `dieser Kiosk liegt weit zurück und lädt die Verkäufe (${cause.have} von ${cause.of})`;
     case 'no_majority':
@@ -83,7 +83,7 @@ export function whyDe(cause: NotSelling, kiosk: number): string {
 
 /** All messages of the kiosk in German. */
 export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentences[C]>) => string } = {
-  no_events: () => 'diese Anlage hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
+  no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
   unknown_event: (event, known, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${listed(known, more)}`,
   unknown_category: (event, category, known, more) =>
     `die Veranstaltung ${event} hat keine Kategorie „${category}“; es gibt: ${listed(known, more)}`,
@@ -124,11 +124,11 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   wrong_event: (name) => `dieses Ticket ist für ${name}, hier ist dafür jetzt kein Einlass; das Ticket wurde nicht entwertet`,
   not_cancellable: (id) => `die Anfrage ${id} lässt sich nicht abbrechen: sie ist kein Verkauf und wurde bereits ausgeführt`,
   change_pending: () => 'eine andere Änderung der Mitglieder läuft noch; später erneut versuchen',
-  no_member: (kiosk) => `Kiosk ${kiosk} ist kein Mitglied dieser Anlage; die Mitglieder stehen unter „Kioske“`,
+  no_member: (kiosk) => `Kiosk ${kiosk} ist kein Mitglied dieses Standorts; die Mitglieder stehen unter „Kioske“`,
   change_not_allowed: (kind, kiosk) => {
     switch (kind) {
       case 'add':
-        return `Kiosk ${kiosk} lässt sich nicht aufnehmen: die Anlage hat schon so viele Mitglieder wie möglich, oder er ist ein Mitglied, das seine Daten verloren hat (dann: wieder zulassen)`;
+        return `Kiosk ${kiosk} lässt sich nicht aufnehmen: der Standort hat schon so viele Mitglieder wie möglich, oder er ist ein Mitglied, das seine Daten verloren hat (dann: wieder zulassen)`;
       case 'remove':
         return `Kiosk ${kiosk} ist das letzte Mitglied und lässt sich nicht entfernen; zuerst ein anderes aufnehmen`;
       case 'readmit':
@@ -140,7 +140,7 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
     }
   },
   change_alone: () => 'eine Änderung der Mitglieder braucht einen eigenen Eintrag; bitte einzeln anfordern',
-  clerks_exist: () => 'diese Anlage hat schon Mitarbeiter; bitte anmelden',
+  clerks_exist: () => 'dieser Standort hat schon Mitarbeiter; bitte anmelden',
   first_is_manager: () => 'der erste Mitarbeiter muss zur Leitung gehören: die Berechtigung „Mitarbeiter verwalten“ vergeben',
   clerk_exists: (clerk) => `den Mitarbeiter ${clerk} gibt es schon; einen anderen Namen wählen oder den Mitarbeiter ändern`,
   clerks_full: (max) => `die Höchstzahl von ${max} Mitarbeitern ist erreicht; einen vorhandenen Zugang neu vergeben`,
@@ -182,8 +182,8 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   drawer_closed: (name) => `${name} hat an diesem Kiosk keine offene Schicht; die Kasse zählen und eine öffnen`,
   cash_back_drawer: (name) => `für eine Barerstattung braucht ${name} eine offene Schicht an diesem Kiosk; bitte eine öffnen`,
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
-  code_of_other_site: () => 'dieses Ticket ist von einer anderen Anlage: hier gilt es nicht',
-  code_forged: () => 'diesen Code hat diese Anlage nicht signiert: das Ticket ist gefälscht oder verändert',
+  code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort: hier gilt es nicht',
+  code_forged: () => 'diesen Code hat dieser Standort nicht signiert: das Ticket ist gefälscht oder verändert',
   codes_uncheckable: (why) => `an diesem Kiosk lassen sich Codes nicht prüfen: ${saidDe(why)}`,
   ticket_key_missing: (file) =>
     `der Signaturschlüssel ${file} fehlt: das Verzeichnis dieses Kiosks oder eine neue Einrichtungsdatei beim Betreiber anfordern`,
@@ -203,7 +203,7 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   no_window: (sale) => `dieser Kiosk hat kein Fenster zum Drucken; ${sale} an einem Kiosk drucken, der eines hat`,
   being_cancelled: (sale) =>
     `der Verkauf ${sale} wird an diesem Kiosk gerade abgebrochen und lässt sich nicht drucken; das Ergebnis abwarten`,
-  other_site: (own, site) => `dieser Kiosk gehört zur Anlage ${own}, nicht zu ${site}; die Anlage nennen, zu der er gehört`,
+  other_site: (own, site) => `dieser Kiosk gehört zum Standort ${own}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
   no_log: () => 'dieser Kiosk hat noch kein Protokoll zum Wiederherstellen; mit einem anderen Kiosk verbinden',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
@@ -215,14 +215,14 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
       )} nennen, oder 0 für keine: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Nicht erreichbar: Kiosk ${away.join(', ')}. Läuft einer davon noch, verkauft er vielleicht gerade: ihn erst beenden`,
   nothing_to_recover: () => 'eine Mehrheit ist erreichbar, es gibt nichts wiederherzustellen; zum Verkleinern Kioske entfernen',
   kiosk_nowhere: (kiosk, op, known) =>
-    `die Adresse von Kiosk ${kiosk} ist unbekannt: ihn mit seiner Adresse aufnehmen (${op} ${kiosk} host:port) oder in die Anlagendatei schreiben (dort stehen ${known.join(', ')})`,
+    `die Adresse von Kiosk ${kiosk} ist unbekannt: ihn mit seiner Adresse aufnehmen (${op} ${kiosk} host:port) oder in die Standortdatei schreiben (dort stehen ${known.join(', ')})`,
   say_where: (kiosk) => `die neue Adresse von Kiosk ${kiosk} fehlt: als host:port angeben`,
   still_joining: (kiosk, step, address) =>
     `${
       step === 'contacting'
         ? `Kiosk ${kiosk} antwortet nicht${address === null ? '' : ` unter ${address}`} (läuft er?)`
         : `Kiosk ${kiosk} ist noch kein Mitglied (${STEPS[step]})`
-    }; die Anlage versucht es weiter, bis es zurückgenommen wird`,
+    }; der Standort versucht es weiter, bis es zurückgenommen wird`,
   stopped: () => 'dieser Kiosk wurde gestoppt; neu starten',
 
   recover_by_client: () =>
@@ -271,14 +271,14 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   journal_miscounted: (file, held, read) =>
     `das Journal ${file} hat ${held} Einträge, die Datenbank liest aber ${read}; dieser Kiosk darf nicht mitstimmen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
-  too_old: (version) => `die Anlage benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
+  too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
     `Kiosk ${peer} kennt eine Stimme dieses Kiosks für Runde ${heardRound} und Eintrag ${heardSlot}, gespeichert waren aber nur Runde ${hadRound} und Eintrag ${hadSlot}: die Festplatte hat Daten verloren, dieser Kiosk darf nicht mitstimmen`,
   start_again: (why, kiosk) =>
     `${saidDe(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
   older_generation: (kiosk, generation, own) =>
-    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} der Anlage weiter, darum verkauft der ausgeschlossene Kiosk ${own} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
+    `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${own} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
   recovery_was_needless: (alive, own) =>
     `Kiosk ${own} wurde wiederhergestellt, aber die Kioske ${alive.join(' und ')} sind nie ausgefallen und verkaufen weiter, darum verkauft dieser hier nichts: aufschreiben, was er seit der Wiederherstellung verkauft hat (show), ihn mit --rejoin starten, dann an Kiosk ${alive[0]} change readmit ${own} eingeben`,
   states_differ: (own, others) =>
@@ -291,25 +291,25 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   clock_behind: (hours, minutes) =>
     `die Uhr dieses Rechners geht gegenüber den anderen Kiosken ${hours} Std. ${minutes} Min. nach; bitte Uhr und Zeitzone richtig einstellen. Bis dahin gilt die Zeit der anderen`,
   site_file_differs: (file, site) =>
-    `die Anlagendatei dieses Kiosks enthält ${file}, aber für die Anlage gilt ${site}: die Datei durch die der Anlage ersetzen`,
+    `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
   runs_twice: (kiosk) =>
-    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit der Anlage verbunden: diesen Rechner mit seinen eigenen Kioskdateien einrichten oder den anderen beenden`,
+    `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: diesen Rechner mit seinen eigenen Kioskdateien einrichten oder den anderen beenden`,
   name_unknown: (kiosk, host) =>
-    `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, den Namen in der Anlagendatei korrigieren`,
+    `wartet auf das Netzwerk: die Adresse von ${host} (Kiosk ${kiosk}) ist nicht zu finden; wenn das so bleibt, den Namen in der Standortdatei korrigieren`,
   not_valid_now: (kiosk, today) =>
     `wartet auf die richtige Uhrzeit: die Uhr dieses Rechners zeigt den ${today}, und an diesem Tag gilt das Zertifikat von Kiosk ${kiosk} nicht; die Uhr stellen oder, wenn sie stimmt, das Zertifikat erneuern`,
 
-  founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einer anderen Anlage desselben Namens; allen dieselbe Anlagendatei geben`,
+  founder_of_other_site: (kiosk) => `Kiosk ${kiosk} gehört zu einem anderen Standort desselben Namens; allen dieselbe Standortdatei geben`,
   founder_of_earlier_data: (kiosk) =>
     `Kiosk ${kiosk} hat mit einem früheren Datenordner dieses Kiosks signiert: es ist noch nichts verkauft, also die Datenordner aller Gründer leeren und sie neu starten`,
   founder_with_other_events: (kiosk) =>
-    `Kiosk ${kiosk} hat andere Veranstaltungen signiert: beiden dieselbe Anlagendatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
+    `Kiosk ${kiosk} hat andere Veranstaltungen signiert: beiden dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
   founder_with_other_locality: (kiosk) =>
-    `Kiosk ${kiosk} hat eine andere Währung, eine andere Zeitzone oder einen anderen Ort signiert: beiden dieselbe Anlagendatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
+    `Kiosk ${kiosk} hat eine andere Währung, eine andere Zeitzone oder einen anderen Ort signiert: beiden dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
   founder_with_other_list: (kiosk) =>
-    `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Anlagendatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
+    `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
   no_provisioning_file: () =>
     'das ist keine Einrichtungsdatei: bitte die Datei wählen, die für diesen Kiosk erstellt wurde; ihr Name endet auf .provision',
@@ -320,9 +320,9 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   file_unusable: (detail) =>
     `diese Einrichtungsdatei lässt sich hier nicht verwenden: die Uhr dieses Geräts prüfen, sonst beim Betreiber eine neue Datei anfordern; ${toldBySystem(detail)}`,
   site_in_the_way: (site, folder, uid) =>
-    `in ${folder} liegt eine andere Anlage namens ${site} (uid ${uid}): diesen Ordner zuerst verschieben`,
+    `in ${folder} liegt ein anderer Standort namens ${site} (uid ${uid}): diesen Ordner zuerst verschieben`,
   packed_for_other_site: (site, own) =>
-    `diese Datei ist für die Anlage ${site}, und dieses Programm wurde für ${own} erstellt: die Datei dieses Kiosks holen`,
+    `diese Datei ist für den Standort ${site}, und dieses Programm wurde für ${own} erstellt: die Datei dieses Kiosks holen`,
   file_first: () => 'bitte zuerst die Einrichtungsdatei öffnen',
   page_not_taken: (printer, detail) =>
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? toldBySystem(detail) : saidDe(detail)}`}`,

@@ -4,6 +4,7 @@ import type { KioskView, SaleView } from '../../shared/service';
 import { ticketRanges } from '../../shared/ticketWords';
 import { bridge, unwrap } from '../common/bridge';
 import { type Fault, FaultText, faultOf } from '../common/Fault';
+import { logTime } from '../common/format';
 import { OpenButton } from '../common/OpenButton';
 import { severalEvents } from '../common/orderText';
 import { VoidDialog } from '../common/VoidDialog';
@@ -64,7 +65,9 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
           {messages.print.states[job.state]} · {job.kind === 'receipt' ? messages.print.jobReceipt : ticketsText(job)}
           {copy > 0 && ` · ${messages.print.copy(copy)}`}
         </strong>
-        <span>{messages.print.of(job.sale, printerCalled(job.printer, printers))}</span>
+        <span>
+          {messages.print.of(job.sale, printerCalled(job.printer, printers))} · {logTime(job.at, view.site.timeZone)}
+        </span>
         {trouble !== null && (
           <span className="open-said">
             <FaultText fault={trouble} />

@@ -82,7 +82,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
               </div>
               <button
                 type="button"
-                className="button"
+                className={used ? 'button button-primary' : 'button'}
                 aria-pressed={used}
                 onClick={() => void bridge.printChoice({ printer: name, paper: choice.paper })}
               >

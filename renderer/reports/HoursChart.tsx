@@ -10,6 +10,8 @@ import { language, messages } from '../messages';
 import { type Bars, barsOf, tickTexts } from './hours';
 
 const HEIGHT_PX = 220;
+/** Fits an A4 page. */
+const PAPER_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
 /** Labels only at whole hours or days. */
@@ -53,11 +55,13 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     const worn = dataset.theme;
     const onPaper = () => {
       dataset.theme = 'light';
+      chart.setSize({ width: PAPER_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
     const onScreen = () => {
       if (worn === undefined) delete dataset.theme;
       else dataset.theme = worn;
+      chart.setSize({ width: element.clientWidth, height: HEIGHT_PX });
       redraw();
     };
     window.addEventListener('beforeprint', onPaper);
@@ -91,7 +95,7 @@ function optionsOf(unit: Bars['unit'], width: number, timeZone: string, currency
     tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
     cursor: { show: false },
     legend: { show: false },
-    scales: { x: { time: true, range: (_chart, min, max) => [min - beside, max + beside] } },
+    scales: { x: { time: true, range: ({ data: [times] }) => [times[0]! - beside, times[times.length - 1]! + beside] } },
     series: [
       {},
       {

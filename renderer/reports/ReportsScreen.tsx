@@ -1,21 +1,24 @@
 import { useState } from 'react';
+import { dateInput } from '../../shared/day';
 import type { ReportQuery, SalesReport } from '../../shared/reports';
 import type { KioskView } from '../../shared/service';
 import { bridge, unwrap } from '../common/bridge';
 import { CsvButton, PdfButton } from '../common/ExportButton';
 import { useEffect } from '../common/effects';
 import { type Fault, FaultLine, faultOf } from '../common/Fault';
-import { hourText, money, number } from '../common/format';
-import { ALL, Picker } from '../common/Picker';
+import { dayText, fullDate, hourText, money, number } from '../common/format';
+import { ALL, eventOptions, Picker } from '../common/Picker';
 import { Segmented } from '../common/Segmented';
 import { siteTime } from '../common/siteTime';
 import { DayField, SPANS, type SpanChoice, spanChosen, timeOf } from '../common/span';
+import { useNow } from '../common/useNow';
 import { messages } from '../messages';
 import { HoursChart } from './HoursChart';
 import { ShareTable } from './ShareTable';
 
 /** Shortest time between updates: a busy site changes many times a second. */
 const LIVE_MS = 1_000;
+const CLOCK_MS = 30_000;
 
 /** Sales figures from the committed log, as charts and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
@@ -23,6 +26,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const [event, setEvent] = useState(ALL);
   const query = queryOf(time, event, view.site.timeZone);
   const { report, error } = useReport(query, view.applied);
+  const now = useNow(CLOCK_MS);
   const { currency, timeZone } = view.site;
   return (
     <div className="page reports">
@@ -34,13 +38,13 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           options={SPANS.map((value) => ({ value, label: messages.sales.spans[value] }))}
           onChange={(span) => setTime(spanChosen(span, siteTime(), timeZone))}
         />
-        {time.span === 'day' && <DayField time={time} onTime={setTime} />}
+        {time.span === 'day' && <DayField timeZone={view.site.timeZone} time={time} onTime={setTime} />}
         <Picker label={messages.sales.event} value={event} onValue={setEvent} all={messages.sales.all}>
-          {view.events.map(({ id, name }) => ({ value: id, label: name }))}
+          {eventOptions(view.events)}
         </Picker>
         <div className="page-actions">
           <CsvButton what={{ what: 'report', query }} />
-          <PdfButton name={`report-${time.span === 'day' ? time.date : time.span}`} />
+          <PdfButton name={`report-${query.from === undefined ? time.span : dateInput(query.from, timeZone)}`} />
         </div>
       </div>
       <FaultLine fault={error} />
@@ -48,6 +52,15 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       {report !== null && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
         <section className="reports-body printable" aria-label={messages.reports.title} tabIndex={0} data-testid="report">
+          <header className="report-title">
+            <h2>
+              {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : dayText(query.from, timeZone)}
+            </h2>
+            <p>
+              {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
+              {messages.reports.asOf(fullDate(new Date(now).toISOString(), timeZone))}
+            </p>
+          </header>
           <ul className="tiles">
             <Tile label={messages.reports.revenue} value={money(report.totals.cents - report.totals.backCents, currency)} />
             <Tile label={messages.reports.tickets} value={number(report.totals.tickets - report.totals.backTickets)} />
@@ -72,6 +85,20 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                     .map((row) => ({ ...row, key: row.event, name: row.name, left: row.remaining }))}
                 />
                 <ShareTable
+                  title={messages.reports.perPayment}
+                  currency={currency}
+                  rows={report.payments.map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
+                />
+                <ShareTable
+                  title={messages.reports.perCategory}
+                  currency={currency}
+                  rows={report.events.flatMap(({ event: id, name, categories }) =>
+                    categories
+                      .filter(({ tickets, backTickets }) => tickets > 0 || backTickets > 0)
+                      .map((row) => ({ ...row, key: `${id} ${row.category}`, name: `${name}, ${row.name}` })),
+                  )}
+                />
+                <ShareTable
                   title={messages.reports.perHour}
                   currency={currency}
                   rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: hourText(row.from, timeZone) }))}
@@ -85,11 +112,6 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                   title={messages.reports.perClerk}
                   currency={currency}
                   rows={report.clerks.map((row) => ({ ...row, key: row.clerk, name: row.name }))}
-                />
-                <ShareTable
-                  title={messages.reports.perPayment}
-                  currency={currency}
-                  rows={report.payments.map((row) => ({ ...row, key: row.payment, name: messages.payment.kinds[row.payment] }))}
                 />
               </div>
             </>

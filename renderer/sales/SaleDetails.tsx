@@ -24,7 +24,9 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
   return (
     <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head">
-        <h3>{messages.result.sale(sale.sale)}</h3>
+        <h3>
+          {messages.result.sale(sale.sale)} · {money(sale.total, currency)}
+        </h3>
         <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
       </header>
       <ul className="details-items">
@@ -37,7 +39,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
                 {messages.sales.tickets(ticketRanges(item.tickets), item.tickets.length)} · {messages.sales.printed(copies)}
                 {(['used', 'void'] as const).map((state) => {
                   const some = item.tickets.filter((_, place) => item.states[place] === state);
-                  return some.length === 0 ? '' : ` · ${messages.sales.states[state]}: ${ticketRanges(some)}`;
+                  return some.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(some))} ${messages.sales.states[state]}`;
                 })}
               </span>
               <strong className="details-amount">{money(item.price * item.tickets.length, currency)}</strong>
@@ -46,7 +48,6 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         })}
       </ul>
       <dl className="facts">
-        <Fact label={messages.sell.total}>{money(sale.total, currency)}</Fact>
         <Fact label={messages.sales.payment}>
           {payment.kind === 'split'
             ? messages.payment.parts(money(payment.given, currency), money(sale.total - payment.given, currency))

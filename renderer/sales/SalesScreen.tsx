@@ -7,7 +7,7 @@ import { useEffect } from '../common/effects';
 import { FaultLine } from '../common/Fault';
 import { logTime, money } from '../common/format';
 import { saleText, soldText } from '../common/orderText';
-import { ALL, Picker } from '../common/Picker';
+import { ALL, eventOptions, Picker } from '../common/Picker';
 import { siteTime } from '../common/siteTime';
 import { DayField, SPANS, type Span, type SpanChoice, spanChosen, timeOf } from '../common/span';
 import { useScan } from '../common/useScan';
@@ -93,9 +93,9 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         >
           {SPANS.map((span) => ({ value: span, label: messages.sales.spans[span] }))}
         </Picker>
-        {filters.time.span === 'day' && <DayField time={filters.time} onTime={(time) => set({ time })} />}
+        {filters.time.span === 'day' && <DayField timeZone={view.site.timeZone} time={filters.time} onTime={(time) => set({ time })} />}
         <Picker label={messages.sales.event} value={filters.event} onValue={(event) => set({ event })} all={messages.sales.all}>
-          {view.events.map(({ id, name }) => ({ value: id, label: name }))}
+          {eventOptions(view.events)}
         </Picker>
         <button type="button" className="button" aria-expanded={more || isNarrow} onClick={() => setMore(!more)}>
           <SlidersHorizontal aria-hidden="true" />

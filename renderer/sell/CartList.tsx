@@ -4,7 +4,8 @@ import type { EventState } from '../../shared/answers';
 import type { Hold } from '../../shared/commands/fields';
 import { useEffect } from '../common/effects';
 import { money } from '../common/format';
-import { lineText, severalEvents } from '../common/orderText';
+import { lineText } from '../common/orderText';
+import { singleTap } from '../common/singleTap';
 import { messages } from '../messages';
 import { type Cart, priceOf, withLine } from './cart';
 
@@ -22,7 +23,6 @@ interface CartListProps {
 
 /** The lines of the cart. Touch a line to edit it. */
 export function CartList({ cart, hold, events, currency, chosen, onChoose, onCart }: CartListProps) {
-  const several = severalEvents(cart);
   const list = useRef<HTMLUListElement>(null);
   // Scroll to the edited line.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new number counts as a touch
@@ -45,7 +45,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
               <button type="button" className="cart-text" aria-pressed={isChosen} onClick={() => onChoose(eventId, categoryId)}>
                 <span className="cart-what">
                   <strong>{messages.sell.order(n, category)}</strong>
-                  {several && <span className="cart-event">{name}</span>}
+                  <span className="cart-event">{name}</span>
                 </span>
                 <span className="cart-price">
                   {price !== null && price !== told && <del>{money(told * n, currency)}</del>}{' '}
@@ -56,7 +56,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
                 type="button"
                 className="icon-button button-quiet"
                 aria-label={messages.cart.remove(lineText(n, name, category))}
-                onClick={() => onCart(withLine(cart, line, 0))}
+                onClick={singleTap(() => onCart(withLine(cart, line, 0)))}
               >
                 <X aria-hidden="true" />
               </button>
@@ -64,7 +64,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
           );
         })}
       </ul>
-      <button type="button" className="button button-quiet" onClick={() => onCart([])}>
+      <button type="button" className="button button-quiet" onClick={singleTap(() => onCart([]))}>
         {messages.cart.clear}
       </button>
     </section>

@@ -18,7 +18,7 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderDes
         <h2 className="label">{messages.sell.quantity}</h2>
         <span className="quantity-range">{most > 0 && messages.sell.range(most)}</span>
         <output className="quantity-value" data-testid="quantity" data-none={quantity.value === 0}>
-          {quantity.value === 0 ? messages.sell.none : quantity.value}
+          {quantity.value}
         </output>
       </div>
       {keypad ? (

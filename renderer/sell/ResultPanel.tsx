@@ -5,6 +5,7 @@ import { ticketRanges } from '../../shared/ticketWords';
 import { FaultText, refusalFault } from '../common/Fault';
 import { money } from '../common/format';
 import { orderText } from '../common/orderText';
+import { singleTap } from '../common/singleTap';
 import { withHeld } from '../common/stock';
 import { AgreementDots } from '../kiosks/AgreementDots';
 import { messages } from '../messages';
@@ -156,10 +157,10 @@ function Content({
           </p>
           <div className="result-actions">
             <span className="result-printed">{messages.result[progress]}</span>
-            <button type="button" className="button" onClick={() => onPrint(sold.sale)}>
+            <button type="button" className="button" onClick={singleTap(() => onPrint(sold.sale))}>
               {progress === 'notPrinted' ? messages.result.print : messages.result.reprint}
             </button>
-            <button type="button" className="button" onClick={({ detail }) => detail <= 1 && onUndo(sold.sale)}>
+            <button type="button" className="button" onClick={singleTap(() => onUndo(sold.sale))}>
               {messages.result.undo}
             </button>
           </div>

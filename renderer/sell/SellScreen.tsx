@@ -8,6 +8,7 @@ import { withHeld } from '../common/stock';
 import { VoidDialog } from '../common/VoidDialog';
 import { messages } from '../messages';
 import type { PrintProgress } from '../printing/printStage';
+import { DrawerDialog } from '../shift/DrawerDialog';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { type Cart, totalOf } from './cart';
@@ -33,8 +34,6 @@ interface SellScreenProps {
   /** Of the last sale. */
   readonly printing: PrintProgress;
   readonly onPrint: (sale: string) => void;
-  /** Opens the shift screen if no shift is open. */
-  readonly onShift: () => void;
 }
 
 /** What is to be sold now. */
@@ -45,7 +44,7 @@ interface Wanted {
 }
 
 /** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log says so. */
-export function SellScreen({ view, order, sale, printing, onPrint, onShift }: SellScreenProps) {
+export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
   const events = withHeld(view.events, hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
@@ -56,6 +55,7 @@ export function SellScreen({ view, order, sale, printing, onPrint, onShift }: Se
   const [voiding, setVoiding] = useState<SaleView | null>(null);
   /** A cart that is being paid by card. */
   const [charging, setCharging] = useState<Wanted | null>(null);
+  const [opening, setOpening] = useState(false);
   const begin = (wanted: Wanted) => {
     if (wanted.tender.kind === 'card' && totalOf(wanted.cart) > 0) setCharging(wanted);
     else sellNow(wanted);
@@ -66,9 +66,6 @@ export function SellScreen({ view, order, sale, printing, onPrint, onShift }: Se
     sale.begin({ items: [...wanted], payment: paymentOf(tender, expects), expects, ...(from === undefined ? {} : { hold: from }) });
     // Reset the quantity, so that a second Enter does not sell again.
     order.setCart([]);
-    order.setTender(EXACT_CASH);
-    // Reset the category, so that the next customer does not get a child's price by mistake.
-    if (event !== null) order.chooseEvent(event.id);
   };
   const sell = () => {
     if (obstacle === null) begin({ cart, tender: order.tender, hold: hold?.id });
@@ -195,8 +192,17 @@ export function SellScreen({ view, order, sale, printing, onPrint, onShift }: Se
             onDismiss={sale.dismiss}
           />
         )}
-        <Till order={order} events={events} currency={currency} total={total} obstacle={obstacle} onSell={sell} onShift={onShift} />
+        <Till
+          order={order}
+          events={events}
+          currency={currency}
+          total={total}
+          obstacle={obstacle}
+          onSell={sell}
+          onShift={() => setOpening(true)}
+        />
       </div>
+      {opening && <DrawerDialog step="open" view={view} onDone={() => setOpening(false)} onClose={() => setOpening(false)} />}
       {voiding !== null && <VoidDialog sale={voiding} view={view} onClose={() => setVoiding(null)} />}
       {charging !== null && (
         <ChargeDialog

@@ -10,6 +10,8 @@ import { EXACT_CASH, type Tender } from './tender';
 import { keepTill, rememberedTill } from './tillMemory';
 
 const MS_PER_MINUTE = 60_000;
+/** From this long before an event, most customers come for it. */
+const SOON_MS = 24 * 60 * MS_PER_MINUTE;
 
 /** The cart, and the line that is being edited. */
 export interface OrderDesk {
@@ -28,7 +30,7 @@ export interface OrderDesk {
   /** The selected payment. */
   readonly tender: Tender;
   setTender(tender: Tender): void;
-  /** Replaces the cart, for example by a refused one. Without an argument it starts a new one. */
+  /** Replaces the cart, for example by a refused one. An empty one starts the next sale. */
   setCart(cart: Cart, hold?: string): void;
   /** The hold that the tickets in the cart come from; null for none. */
   readonly hold: Hold | null;
@@ -44,7 +46,8 @@ interface Chosen {
 
 /** The cart. It is kept while other screens are open, and by the main process during a reload. */
 export function useOrder(all: readonly EventState[]): OrderDesk {
-  const events = offered(all, useNow(MS_PER_MINUTE));
+  const now = useNow(MS_PER_MINUTE);
+  const events = offered(all, now);
   const [cart, setCart] = useState<Cart>(() => rememberedTill().cart);
   const [heldBy, setHeldBy] = useState(() => rememberedTill().hold);
   const [chosen, setChosen] = useState<Chosen | null>(null);
@@ -105,7 +108,11 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
     setCart: (next, hold) => {
       setTyping(false);
       put(next, hold ?? held?.hold.id);
-      if (next.length === 0) setTender(EXACT_CASH);
+      if (next.length > 0) return;
+      // The next customer must not get the last one's payment, child's price or match by mistake.
+      setTender(EXACT_CASH);
+      const first = preset?.starts !== undefined && Date.parse(preset.starts) <= now + SOON_MS ? preset : event;
+      if (first !== null) choose({ event: first.id, category: null });
     },
   };
 }

@@ -81,15 +81,14 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
         <p className="count-total">
           {messages.shift.counted} <strong>{money(counted, currency)}</strong>
         </p>
-        {differs ? (
+        {differs && (
           <button type="button" className="button button-danger" disabled={busy} onClick={close}>
             {words.closeWith(money(counted, currency))}
           </button>
-        ) : (
-          <button type="button" className="button" onClick={onClose}>
-            {messages.shift.cancel}
-          </button>
         )}
+        <button type="button" className="button" onClick={onClose}>
+          {messages.shift.cancel}
+        </button>
         <button type="submit" form="count" className="button button-primary" disabled={busy || counts === null}>
           {differs ? words.again : words.done}
         </button>

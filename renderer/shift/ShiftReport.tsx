@@ -23,6 +23,22 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           {shift.closed !== null && ` ${messages.shift.closedAt(nameOf(shift.closed.clerk, view), logTime(shift.closed.at, timeZone))}`}
         </p>
       </header>
+      <dl className="sums">
+        <Sum label={messages.shift.expected} strong>
+          {cash(shift.expected)}
+        </Sum>
+        {shift.closed !== null && (
+          <>
+            <Sum label={messages.shift.counted} strong>
+              {cash(shift.closed.counted)}
+            </Sum>
+            <Sum label={messages.shift.difference} strong tone={shift.closed.difference === 0 ? 'good' : 'bad'}>
+              {cash(shift.closed.difference)}
+            </Sum>
+            <GivenUpSince shift={shift} cash={cash} />
+          </>
+        )}
+      </dl>
       <table className="figures">
         <thead>
           <tr>
@@ -50,20 +66,6 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
         {rounding !== 0 && <Sum label={messages.shift.rounding}>{cash(rounding)}</Sum>}
         <Sum label={messages.shift.cashIn}>{cash(cashIn)}</Sum>
         <Sum label={messages.shift.cashOut}>{cash(0 - cashOut)}</Sum>
-        <Sum label={messages.shift.expected} strong>
-          {cash(shift.expected)}
-        </Sum>
-        {shift.closed !== null && (
-          <>
-            <Sum label={messages.shift.counted} strong>
-              {cash(shift.closed.counted)}
-            </Sum>
-            <Sum label={messages.shift.difference} strong tone={shift.closed.difference === 0 ? 'good' : 'bad'}>
-              {cash(shift.closed.difference)}
-            </Sum>
-            <GivenUpSince shift={shift} cash={cash} />
-          </>
-        )}
       </dl>
     </section>
   );

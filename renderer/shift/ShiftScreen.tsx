@@ -1,24 +1,21 @@
 import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
-import { type FormEvent, useCallback, useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
-import { AmountPad } from '../common/AmountPad';
 import { bridge, unwrap } from '../common/bridge';
-import { Dialog, DialogActions } from '../common/Dialog';
 import { PdfButton } from '../common/ExportButton';
 import { useEffect } from '../common/effects';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { type Fault, FaultLine, faultOf } from '../common/Fault';
 import { logTime, money } from '../common/format';
 import { siteTime } from '../common/siteTime';
 import { messages } from '../messages';
 import { CountDialog } from './CountDialog';
+import { DrawerDialog, type Step } from './DrawerDialog';
 import { ShiftReport } from './ShiftReport';
 
 /** Number of earlier shifts in the list. */
 const LISTED = 50;
-
-type Step = 'open' | 'in' | 'out';
 
 /** The clerk's shift and drawer, with all reports. */
 export function ShiftScreen({ view }: { view: KioskView }) {
@@ -120,8 +117,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                       <strong>{shift.closed === null ? messages.shift.x(shift.shift) : messages.shift.z(shift.closed.z)}</strong>
                       <span>{logTime(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
                     </span>
-                    {(counting === null || shift.closed !== null) && (
-                      <span className="row-amount">{money(shift.expected, site.currency)}</span>
+                    {shift.closed !== null && (
+                      <span className="row-amount">
+                        {money(shift.closed.difference, site.currency)}
+                        <span className="quiet">{messages.shift.difference}</span>
+                      </span>
                     )}
                   </button>
                 </li>
@@ -159,66 +159,6 @@ export function ShiftScreen({ view }: { view: KioskView }) {
         />
       )}
     </div>
-  );
-}
-
-interface DrawerDialogProps {
-  readonly step: Step;
-  readonly view: KioskView;
-  readonly onDone: () => void;
-  readonly onClose: () => void;
-}
-
-/** Asks for an amount of cash. */
-function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
-  const [cents, setCents] = useState(0);
-  const [reason, setReason] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
-  const moves = step !== 'open';
-  const ready = !busy && (!moves || (cents > 0 && reason.trim() !== ''));
-  const words = messages.shift.steps[step];
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (!ready) return;
-    setBusy(true);
-    setSaid(null);
-    unwrap(
-      bridge.execute({
-        op: 'shift',
-        action: step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() },
-      }),
-    ).then(
-      (answer) => {
-        setBusy(false);
-        if (answer.ok) onDone();
-        else setSaid(refusalFault(answer));
-      },
-      (error: unknown) => {
-        setBusy(false);
-        setSaid(faultOf(error));
-      },
-    );
-  };
-  return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.text}</p>
-      <form className="form form-beside" id="drawer" onSubmit={submit}>
-        {moves && (
-          <label className="field">
-            <span>{messages.shift.reason}</span>
-            <input autoComplete="off" maxLength={200} value={reason} onChange={(typed) => setReason(typed.target.value)} />
-          </label>
-        )}
-        <AmountPad label={words.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
-        <FaultLine fault={said} />
-      </form>
-      <DialogActions close={messages.shift.cancel} onClose={onClose}>
-        <button type="submit" form="drawer" className="button button-primary" disabled={!ready}>
-          {words.done}
-        </button>
-      </DialogActions>
-    </Dialog>
   );
 }
 

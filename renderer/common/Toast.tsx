@@ -1,0 +1,40 @@
+import { useRef, useState } from 'react';
+import { useLayoutEffect } from './effects';
+import { type Fault, FaultText, faultOf } from './Fault';
+import { OpenButton } from './OpenButton';
+
+interface Outcome {
+  readonly said: string | Fault;
+  readonly file: string | undefined;
+}
+
+let show: ((outcome: Outcome) => void) | null = null;
+
+/** Says how an action went, until the next touch. @param file a saved file that can be opened */
+export function toast(said: string | Fault, file?: string): void {
+  show?.({ said, file });
+}
+
+/** The place for `toast`. It lies on top of the screen, so nothing moves, and touches go through it. */
+export function Toast() {
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const popover = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    show = setOutcome;
+    if (outcome !== null) popover.current?.showPopover();
+    return () => {
+      show = null;
+    };
+  }, [outcome]);
+  const { said = '', file } = outcome ?? {};
+  return (
+    <div aria-live="polite">
+      <div ref={popover} className="toast not-printed" popover="auto">
+        <p className={`job ${typeof said === 'string' ? 'job-good' : 'job-bad'}`}>
+          <span data-testid="toast">{typeof said === 'string' ? said : <FaultText fault={said} />}</span>
+          {file !== undefined && <OpenButton file={file} onError={(error) => toast(faultOf(error))} />}
+        </p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react';
+
+interface KeyProps {
+  readonly name: string;
+  readonly icon?: ReactNode;
+  /** For keys that stay pressed. */
+  readonly on?: boolean;
+  readonly wide?: boolean;
+  readonly onPress: () => void;
+}
+
+/** A key of the on-screen keyboard. It shows its icon, or else its name. */
+export function Key({ name, icon, on, wide, onPress }: KeyProps) {
+  return (
+    <button type="button" tabIndex={-1} aria-label={name} aria-pressed={on} data-wide={wide} onClick={onPress}>
+      {icon ?? name}
+    </button>
+  );
+}
