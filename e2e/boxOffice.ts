@@ -309,7 +309,7 @@ export async function readAnswers(page: Page): Promise<void> {
 /** Finds a sale on the Sales screen. */
 export async function find(page: Page, sale: string) {
   await go(page, 'Sales');
-  await page.getByRole('textbox', { name: 'Number, sale or scanned code' }).fill(sale);
+  await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill(sale);
   const details = page.getByTestId('sale-details');
   await expect(details).toHaveAttribute('data-sale', sale);
   return details;

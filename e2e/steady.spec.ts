@@ -171,6 +171,9 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Open a shift' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
+  // The second tap of a double tap does not press what the dialog has uncovered.
+  await page.getByRole('button', { name: '8', exact: true }).dispatchEvent('click', { detail: 2 });
+  await expect(page.getByTestId('quantity')).toHaveText('0');
   const touch = async () => {
     await page.getByRole('button', { name: '1', exact: true }).click();
     await page.getByRole('button', { name: '$20.00 received' }).click();

@@ -21,15 +21,21 @@ export function Toast() {
   const popover = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     show = setOutcome;
-    if (outcome !== null) popover.current?.showPopover();
+    popover.current?.togglePopover(outcome !== null);
+    const hide = ({ target, detail }: MouseEvent) => {
+      // The second tap of a double tap comes before anybody has read it.
+      if (detail <= 1 && !popover.current?.contains(target as Node)) setOutcome(null);
+    };
+    document.addEventListener('click', hide, true);
     return () => {
+      document.removeEventListener('click', hide, true);
       show = null;
     };
   }, [outcome]);
   const { said = '', file } = outcome ?? {};
   return (
     <div aria-live="polite">
-      <div ref={popover} className="toast not-printed" popover="auto">
+      <div ref={popover} className="toast not-printed" popover="manual">
         <p className={`job ${typeof said === 'string' ? 'job-good' : 'job-bad'}`}>
           <span data-testid="toast">{typeof said === 'string' ? said : <FaultText fault={said} />}</span>
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(faultOf(error))} />}

@@ -169,6 +169,7 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
       </form>
       <FaultLine fault={said} />
       <DialogActions close={messages.events.cancel} onClose={onClose}>
+        <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
         <button type="submit" form="event" className="button button-primary" disabled={busy}>
           {messages.events.save}
         </button>

@@ -137,7 +137,10 @@ export function GateScreen({ view }: { view: KioskView }) {
           <ul>
             {earlier.map(({ key, at, answer }) => (
               <li key={key} className={`gate-row gate-row-${toneOf(answer)}`}>
-                <span>{titleOf(answer)}</span>
+                <span>
+                  {titleOf(answer)}
+                  {'number' in answer && ` · ${messages.result.numbers(String(answer.number))}`}
+                </span>
                 <span className="gate-time">{clockTime(new Date(at), view.site.timeZone)}</span>
               </li>
             ))}

@@ -111,7 +111,7 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
   const { op, result } = command;
   const { asked, done } = COMMAND_TEXTS[op];
   return (
-    <span className="log-command">
+    <span className="log-command" data-op={op}>
       {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}
       <strong>{asked(command, terms)}</strong>
       <span className="quiet"> → </span>

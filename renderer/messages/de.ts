@@ -445,7 +445,7 @@ export const de: Messages = {
       address: (id) => `Kiosk ${id} erhält eine neue Adresse`,
     },
     history: (n) => `Die anderen Kioske laden zuerst den gesamten Verlauf: ${n} %`,
-    steps: { contacting: 'Verbindet', catching_up: 'Holt auf', voting: 'Abstimmung', member: 'Mitglied' },
+    steps: { contacting: 'Verbindung', catching_up: 'Datenabgleich', voting: 'Abstimmung', member: 'Mitglied' },
     startFirst: (id) => `Warten auf Kiosk ${id}. Falls er nicht läuft, zuerst starten.`,
     percent: (n) => `${n} %`,
     takeBack: 'Zurücknehmen',

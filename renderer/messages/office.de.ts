@@ -151,7 +151,7 @@ export const officeDe: Texts<typeof officeEn> = {
     correct: 'Zahlung korrigieren',
     correctText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
     title: 'Verkäufe',
-    text: 'Nummer, Verkauf oder Code',
+    text: 'Ticket- oder Verkaufsnummer',
     when: 'Zeit',
     period: 'Zeitraum',
     spans: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },

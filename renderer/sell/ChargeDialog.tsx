@@ -21,7 +21,7 @@ export function ChargeDialog({ amount, currency, onApproved, onClose }: ChargeDi
   }, []);
   return (
     <Dialog title={messages.payment.charge(money(amount, currency))} onClose={onClose}>
-      <p ref={text} tabIndex={-1}>
+      <p className="charge" ref={text} tabIndex={-1}>
         {messages.payment.chargeText}
       </p>
       <DialogActions close={messages.payment.declined} onClose={onClose}>

@@ -170,7 +170,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             currency={currency}
             chosen={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
-            onCart={order.setCart}
+            onCart={(next) => {
+              // The last sale must not come back: it would look as if this cart was sold.
+              if (next.length === 0) sale.dismiss();
+              order.setCart(next);
+            }}
           />
         ) : (
           <ResultPanel

@@ -56,11 +56,11 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   return (
     <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : words.title} onClose={onClose}>
       {differs ? (
-        <p className="dialog-warning" role="status">
+        <p className="count-text dialog-warning" role="status">
           {words.differs}
         </p>
       ) : (
-        <p>
+        <p className="count-text">
           {isOther && `${openedText(shift, view)} `}
           {words.text}
         </p>
@@ -89,7 +89,13 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
         <button type="button" className="button" onClick={onClose}>
           {messages.shift.cancel}
         </button>
-        <button type="submit" form="count" className="button button-primary" disabled={busy || counts === null}>
+        <button
+          type="submit"
+          onClick={(click) => differs && click.detail > 1 && click.preventDefault()}
+          form="count"
+          className="button button-primary"
+          disabled={busy || counts === null}
+        >
           {differs ? words.again : words.done}
         </button>
       </div>
