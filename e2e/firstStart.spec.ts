@@ -137,8 +137,12 @@ test('the assistant sets up a machine by file, code and options; the next start 
   await expect(page.getByRole('alert')).toContainText('This is not a provisioning file');
   await drop(page, await readFile(machine.file, 'utf8'));
   await expect(page.getByRole('heading', { name: 'Code for kiosk 1, Kiosk 1' })).toBeVisible();
-  await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAAA');
-  await page.keyboard.press('Enter');
+  await page.getByRole('textbox', { name: 'Code' }).fill('AAAAA-AAAAA-AAAAA-AAAA');
+  // A new machine may have no keyboard.
+  await page.getByRole('textbox', { name: 'Code' }).click();
+  await page.getByRole('button', { name: 'a', exact: true }).click();
+  await expect(page.getByRole('textbox', { name: 'Code' })).toHaveValue(/^(A{5}-?){4}$/i);
+  await page.getByRole('button', { name: 'Enter', exact: true }).click();
   await expect(page.getByRole('alert')).toContainText('The code does not open the file');
   await tidy(page, 'code');
   await cleanInThemes(page, 'code');
