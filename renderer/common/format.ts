@@ -68,10 +68,12 @@ export function eventDate(starts: string, timeZone: string, now: Date): EventDat
   const at = new Date(starts);
   const year = (date: Date) => dates({ timeZone, year: 'numeric' }).format(date);
   const when = dates({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
-  const isToday = dayText(at.getTime(), timeZone) === dayText(now.getTime(), timeZone);
+  const month = (date: Date) => dates({ timeZone, month: 'short' }).format(date);
+  const day = (date: Date) => dates({ timeZone, day: 'numeric' }).format(date);
+  const isToday = [day, month, year].every((part) => part(at) === part(now));
   return {
-    month: isToday ? messages.sales.spans.today : dates({ timeZone, month: 'short' }).format(at),
-    day: dates({ timeZone, day: 'numeric' }).format(at),
+    month: isToday ? messages.sales.spans.today : month(at),
+    day: day(at),
     when: year(at) === year(now) ? when : `${when} ${year(at)}`,
   };
 }
