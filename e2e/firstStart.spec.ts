@@ -5,6 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
+import { zoomFor } from '../main/window/layout';
 import { UNIT, unitText } from '../main/window/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
 import { said } from '../shared/said';
@@ -266,19 +267,21 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await writeFile(codeFile, `${machine.code}\n`);
   const { app, page } = await machine.start('--provision', machine.file, '--code-file', codeFile, '--kiosk-mode');
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling', { timeout: START_MS });
-  const state = () =>
-    app.evaluate(({ BrowserWindow, Menu, powerSaveBlocker }) => ({
-      kiosk: BrowserWindow.getAllWindows()
-        .find((window) => window.isVisible())!
-        .isKiosk(),
-      menu: Menu.getApplicationMenu(),
-      awake: powerSaveBlocker.isStarted(0) || powerSaveBlocker.isStarted(1),
-      zoom: BrowserWindow.getAllWindows()
-        .find((window) => window.isVisible())!
-        .webContents.getZoomFactor(),
-    }));
-  const locked = { kiosk: true, menu: null, awake: true, zoom: 1 };
-  expect(await state()).toEqual(locked);
+  const state = async () => {
+    const { zoom, size, ...rest } = await app.evaluate(({ BrowserWindow, Menu, powerSaveBlocker }) => {
+      const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
+      return {
+        kiosk: window.isKiosk(),
+        menu: Menu.getApplicationMenu(),
+        awake: powerSaveBlocker.isStarted(0) || powerSaveBlocker.isStarted(1),
+        zoom: window.webContents.getZoomFactor(),
+        size: window.getContentBounds(),
+      };
+    });
+    return { ...rest, extraZoom: zoom / zoomFor(size) };
+  };
+  const locked = { kiosk: true, menu: null, awake: true, extraZoom: expect.closeTo(1) };
+  await expect(async () => expect(await state()).toEqual(locked)).toPass({ timeout: START_MS });
   // Send real key events to the window. Playwright's own keys go directly to the page.
   await app.evaluate(({ BrowserWindow }) => {
     const window = BrowserWindow.getAllWindows().find((other) => other.isVisible())!;
@@ -317,11 +320,11 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await page.screenshot({ path: info.outputPath('leave.png') });
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
-  expect((await leave.boundingBox())!.height).toBeGreaterThanOrEqual(56);
+  expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   // From a locked screen, by keyboard.
   await page.evaluate(() => window.kiosk.lock());
   await expect(page.getByRole('heading', { name: 'Locked' })).toBeVisible();
-  expect((await leave.boundingBox())!.height).toBeGreaterThanOrEqual(56);
+  expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   await tidy(page, 'leave-locked');
   await cleanInThemes(page, 'leave-locked');
   await page.screenshot({ path: info.outputPath('locked.png') });

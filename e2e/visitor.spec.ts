@@ -69,7 +69,9 @@ function step(page: Page, name: string) {
 /** Checks that the windows share the screen, each with all screens and steps in sight. */
 async function expectSideBySide(pages: readonly Page[], width: number, zoom: number): Promise<void> {
   for (const [index, page] of pages.entries()) {
-    expect(await page.evaluate(() => [screenX, outerWidth, devicePixelRatio])).toEqual([index * width, width, expect.closeTo(zoom)]);
+    await expect
+      .poll(() => page.evaluate(() => [screenX, outerWidth, devicePixelRatio]))
+      .toEqual([index * width, width, expect.closeTo(zoom)]);
     for (const button of await page.locator('.tab, .demo-bar button').all()) await expect(button).toBeInViewport({ ratio: 0.99 });
     await tidy(page, `window ${index + 1}`);
   }
@@ -148,6 +150,9 @@ test('a visitor buys, prints, shows, crashes the leader and adds a kiosk, withou
 test.describe(() => {
   test.use({ desktop: '3840x2160' });
   test('on a 4K screen the three windows fill it, in larger print', REAL_WINDOWS, async ({ windowOf }) => {
-    await expectSideBySide(await Promise.all([1, 2, 3].map(windowOf)), 1280, 1.6);
+    const pages = await Promise.all([1, 2, 3].map(windowOf));
+    await pages[0]!.reload();
+    await expect(step(pages[0]!, 'Buy')).toBeVisible();
+    await expectSideBySide(pages, 1280, 1.6);
   });
 });

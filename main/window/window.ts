@@ -41,9 +41,12 @@ export function createWindow(title: string, isLeaving: () => boolean, locked: bo
     // A minimised window has no size on Windows.
     if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
   };
-  window.on('resize', zoom);
-  window.webContents.on('dom-ready', zoom);
-  window.once('ready-to-show', () => window.show());
+  // A window that is zoomed before its first picture may never be ready to show (Electron issue 51972). The zoom survives a reload.
+  window.once('ready-to-show', () => {
+    window.show();
+    zoom();
+    window.on('resize', zoom);
+  });
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
     if (isLeaving()) return;

@@ -80,6 +80,15 @@ it('every window has the common web preferences and its own preload script; a hi
 });
 
 describe("the kiosk's window", () => {
+  it('is zoomed only once it is shown', async () => {
+    await openWindow(KIOSK);
+    const window = Object.assign(world.windows[0]!, { getContentBounds: () => ({ width: 2880, height: 1620 }) });
+    Object.assign(window.webContents, { setZoomFactor: (factor: number) => window.calls.push(`zoom ${factor}`) });
+    window.webContents.emit('dom-ready');
+    for (const event of ['resize', 'ready-to-show', 'resize']) window.emit(event);
+    expect(window.calls).toEqual(['show', 'zoom 2', 'zoom 2']);
+  });
+
   it('answers only its own page: no other window, no frame inside it, no other address', async () => {
     const first = await openWindow(KIOSK);
     const window = world.windows[0]!;
