@@ -41,7 +41,7 @@ export function createWindow(title: string, isLeaving: () => boolean, locked: bo
     // A minimised window has no size on Windows.
     if (!window.isMinimized()) window.webContents.setZoomFactor(zoomFor(window.getContentBounds()));
   };
-  // A window that is zoomed before its first picture may never be ready to show (Electron issue 51972). The zoom survives a reload.
+  // A window that is zoomed before its first paint may never be ready to show (Electron issue 51972). The zoom survives a reload.
   window.once('ready-to-show', () => {
     window.show();
     zoom();

@@ -147,7 +147,7 @@ interface TicketChoiceProps {
 }
 
 function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
-  // While "all" is chosen, a touch on a ticket means that one alone.
+  // While "all" is chosen, tapping a ticket selects only that ticket.
   const others = kept.size === 0 ? tickets.map(({ key }) => key) : [...kept];
   const toggle = (key: string) => onKept(new Set(others.includes(key) ? others.filter((other) => other !== key) : [...others, key]));
   return (

@@ -26,7 +26,7 @@ export function ScreenKeyboard() {
   const enter = () => {
     const dialog = field.closest('dialog');
     if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
-    // A dialog has more fields, and its own button.
+    // In a dialog, Enter moves to the next field instead of submitting.
     const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
     moveTo(fields[fields.indexOf(field) + 1] ?? null);
   };
@@ -62,7 +62,7 @@ function TextKeys({ field, children }: { field: HTMLInputElement; children: Reac
     const isNumber = field.inputMode === 'numeric' || field.inputMode === 'decimal';
     setLayer(isNumber ? '123' : 'abc');
     setShift(startsName(field));
-    // A number is replaced, not continued.
+    // Typing replaces the old number.
     if (isNumber) field.select();
   }, [field]);
 

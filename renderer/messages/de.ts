@@ -166,7 +166,6 @@ export const de: Messages = {
     quick: 'Schnelltasten',
     erase: 'Löschen',
     order: (n, category) => `${n} × ${category}`,
-    orderNone: 'Nichts gewählt',
     total: 'Summe',
     sell: 'Verkaufen',
     obstacles,

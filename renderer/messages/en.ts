@@ -175,7 +175,6 @@ export const en = {
     quick: 'Quick buttons',
     erase: 'Delete',
     order: (n: number, category: string) => `${n} × ${category}`,
-    orderNone: 'Nothing selected',
     total: 'Total',
     sell: 'Sell',
     obstacles,

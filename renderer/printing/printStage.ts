@@ -25,7 +25,7 @@ export function mayBeOnPaper(job: PrintJobView): boolean {
 
 export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
 
-/** How far the `n` tickets of a sale are, by its jobs at this kiosk. The log only learns of it with a majority. */
+/** Print progress of a sale of `n` tickets. It comes from the local jobs, because the log lags without a majority. */
 export function printProgress(jobs: readonly PrintJobView[], n: number, underWay: boolean): PrintProgress {
   const printed = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
   if (new Set(printed.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';

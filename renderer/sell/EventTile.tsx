@@ -37,7 +37,7 @@ export function EventTile({ event, timeZone, selected, onSelect }: EventTileProp
   );
 }
 
-/** @param now what is going on, instead of the time */
+/** @param now replaces the start time, for example "Doors open" */
 function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone: string; now: string | null }) {
   if (starts === undefined) {
     return (

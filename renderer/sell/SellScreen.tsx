@@ -31,7 +31,7 @@ interface SellScreenProps {
   readonly view: KioskView;
   readonly order: OrderDesk;
   readonly sale: Sale;
-  /** Of the last sale. */
+  /** Print progress of the last sale. */
   readonly printing: PrintProgress;
   readonly onPrint: (sale: string) => void;
 }

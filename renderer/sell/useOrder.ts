@@ -10,7 +10,7 @@ import { EXACT_CASH, type Tender } from './tender';
 import { keepTill, rememberedTill } from './tillMemory';
 
 const MS_PER_MINUTE = 60_000;
-/** From this long before an event, most customers come for it. */
+/** Each sale defaults to the next event if it starts within this time. */
 const SOON_MS = 24 * 60 * MS_PER_MINUTE;
 
 /** The cart, and the line that is being edited. */
