@@ -1,7 +1,7 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { Hours } from '../main/kiosk/hours';
-import { SalesLedger } from '../main/kiosk/salesLedger';
+import { SalesTotals } from '../main/kiosk/salesTotals';
 import { searchSales } from '../main/kiosk/search';
 import { Tickets } from '../main/tickets';
 import { said } from '../shared/said';
@@ -43,7 +43,7 @@ export async function finding(sizes: readonly number[]): Promise<readonly Found[
 async function findingAmong(sales: number): Promise<Found> {
   const tickets = sold(sales);
   const parts = { tickets: () => tickets, readCode: () => ({ ok: false, why: said('code_unreadable') }) as const };
-  const ledger = new SalesLedger({
+  const salesTotals = new SalesTotals({
     tickets: () => tickets,
     hours: new Hours(() => 'America/Los_Angeles'),
     kioskName: (kiosk) => `Kiosk ${kiosk}`,
@@ -61,7 +61,7 @@ async function findingAmong(sales: number): Promise<Found> {
     return median(times);
   };
   const at = performance.now();
-  await ledger.report({});
+  await salesTotals.report({});
   const firstReportMs = performance.now() - at;
   const figures = {
     sales,
@@ -69,7 +69,7 @@ async function findingAmong(sales: number): Promise<Found> {
     noneMs: await timed(() => searchSales({ clerk: 'nobody', payment: 'card', limit: 50 }, parts)),
     requestMs: await timed(() => searchSales({ text: `till-1:${sales >> 1}`, limit: 50 }, parts)),
     firstReportMs,
-    reportMs: await timed(() => ledger.report({})),
+    reportMs: await timed(() => salesTotals.report({})),
   };
   await setImmediate();
   delay.disable();

@@ -8,7 +8,7 @@ import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
-import { SalesLedger } from './salesLedger';
+import { SalesTotals } from './salesTotals';
 import { searchSales } from './search';
 
 const HOUR_MS = 3_600_000;
@@ -75,17 +75,17 @@ function partsOf(tickets: Tickets) {
   };
 }
 
-function ledgerOf(tickets: () => Tickets, timeZone = 'UTC'): SalesLedger {
-  return new SalesLedger({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
+function totalsOf(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
+  return new SalesTotals({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
 }
 
 function exportParts(tickets: Tickets): Parameters<typeof exportCsv>[2] {
-  const ledger = ledgerOf(() => tickets);
+  const salesTotals = totalsOf(() => tickets);
   return {
     site: 'ucsb',
     locality: { currency: 'USD', timeZone: 'UTC' },
     search: (query) => searchSales(query, partsOf(tickets)),
-    report: (query) => ledger.report(query),
+    report: (query) => salesTotals.report(query),
     shifts: (before, limit) => tickets.shifts.list(before, limit),
   };
 }
@@ -237,12 +237,12 @@ describe('reports', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(deed, { maxLength: 12 }), fc.array(deed, { maxLength: 6 }), fc.boolean(), async (first, second, jump) => {
         let tickets = play(first);
-        const ledger = ledgerOf(() => tickets);
-        await ledger.report({});
+        const salesTotals = totalsOf(() => tickets);
+        await salesTotals.report({});
         // Sometimes a snapshot replaces the state.
         if (jump) tickets = new Tickets(tickets.snapshot());
         play(second, tickets);
-        const report = await ledger.report({});
+        const report = await salesTotals.report({});
         const sales = all(tickets).filter(({ status }) => status !== 'cancelled');
         const voids = sales.filter(({ status }) => status === 'void');
         const figures = (sold: readonly SaleView[], back: readonly SaleView[]) => ({
@@ -296,11 +296,11 @@ describe('reports', () => {
       { ...base, n: 3 },
       { ...base, n: 2, end: 'void' },
     ]);
-    const ledger = ledgerOf(() => tickets);
-    expect((await ledger.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
+    const salesTotals = totalsOf(() => tickets);
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
     // The site began a new generation without the sales of this kiosk.
     tickets = play([{ ...base, n: 1 }]);
-    expect((await ledger.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {
@@ -317,7 +317,7 @@ describe('reports', () => {
       apply(tickets, { op: 'buy', requestId, ...who, kiosk, clerk, items: [{ event: 'match', category, n }] });
     sell('b', 2, 'ann', 'adult', 3);
     sell('c', 1, 'zoe', 'child', 2);
-    const report = await ledgerOf(() => tickets).report({});
+    const report = await totalsOf(() => tickets).report({});
     expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
       ['match', 50, 45, 5],
       ['gala', 50, 50, 0],
@@ -344,13 +344,13 @@ describe('reports', () => {
       { ...base, event: 'gala', at: HOUR_MS + 10 },
       { ...base, event: 'match', at: 2 * HOUR_MS },
     ]);
-    const ledger = ledgerOf(() => tickets);
-    expect((await ledger.report({ from: HOUR_MS })).totals.sales).toBe(2);
-    expect((await ledger.report({ to: HOUR_MS })).totals.sales).toBe(1);
-    const gala = await ledger.report({ event: 'gala' });
+    const salesTotals = totalsOf(() => tickets);
+    expect((await salesTotals.report({ from: HOUR_MS })).totals.sales).toBe(2);
+    expect((await salesTotals.report({ to: HOUR_MS })).totals.sales).toBe(1);
+    const gala = await salesTotals.report({ event: 'gala' });
     expect(gala.totals.sales).toBe(1);
     expect(gala.events.map((one) => one.event)).toEqual(['gala']);
-    expect((await ledger.report({ event: 'opera' })).events).toEqual([]);
+    expect((await salesTotals.report({ event: 'opera' })).events).toEqual([]);
   });
 
   it("use the hours of the site's time zone", () => {
@@ -368,14 +368,14 @@ describe('reports', () => {
     const base = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
     const sold = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ ...base, at: Date.parse(utc) }));
     const tickets = play(sold);
-    const ledger = ledgerOf(() => tickets, 'America/Los_Angeles');
-    const report = await ledger.report({});
+    const salesTotals = totalsOf(() => tickets, 'America/Los_Angeles');
+    const report = await salesTotals.report({});
     expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(sold.map((sale) => [sale.at - HOUR_MS / 2, 1]));
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
-    expect((await ledger.report(day)).totals.sales).toBe(3);
+    expect((await salesTotals.report(day)).totals.sales).toBe(3);
     // In a time zone with a half-hour offset, hours begin between two hours of UTC.
-    const kolkata = ledgerOf(() => tickets, 'Asia/Kolkata');
+    const kolkata = totalsOf(() => tickets, 'Asia/Kolkata');
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
       sold.map(() => HOUR_MS / 2),

@@ -6,7 +6,7 @@ import { Tickets } from '../tickets';
 import { event, founding } from '../tickets/fixtures';
 import { Hours } from './hours';
 import { Reports } from './reports';
-import { SalesLedger } from './salesLedger';
+import { SalesTotals } from './salesTotals';
 
 /** The reports for a clerk with these permissions. */
 function reportsFor(...permissions: readonly Permission[]): Reports {
@@ -16,7 +16,7 @@ function reportsFor(...permissions: readonly Permission[]): Reports {
     session: { may: (permission) => permissions.includes(permission) },
     tickets: () => tickets,
     history: { range: async () => [] },
-    ledger: new SalesLedger({ tickets: () => tickets, hours: new Hours(() => 'UTC'), kioskName: String }),
+    salesTotals: new SalesTotals({ tickets: () => tickets, hours: new Hours(() => 'UTC'), kioskName: String }),
     readCode: () => ({ ok: false, why: said('code_unreadable') }),
     site: 'test',
     locality: () => LOCALITY,

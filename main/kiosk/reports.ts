@@ -9,7 +9,7 @@ import type { Tickets } from '../tickets';
 import type { ClerkSession } from './clerkSession';
 import { exportCsv } from './exports';
 import type { History } from './history';
-import type { SalesLedger } from './salesLedger';
+import type { SalesTotals } from './salesTotals';
 import { searchSales } from './search';
 
 /** Most membership changes on the screen; a site has a handful per season. */
@@ -19,7 +19,7 @@ export interface ReportsParts {
   readonly session: Pick<ClerkSession, 'may'>;
   readonly tickets: () => Tickets;
   readonly history: Pick<History, 'range'>;
-  readonly ledger: SalesLedger;
+  readonly salesTotals: SalesTotals;
   readonly readCode: (text: string) => CodeCheck;
   readonly site: string;
   readonly locality: () => Locality;
@@ -37,7 +37,7 @@ export class Reports {
 
   async report(query: ReportQuery): Promise<SalesReport> {
     this.checkPermission();
-    return this.parts.ledger.report(query);
+    return this.parts.salesTotals.report(query);
   }
 
   /** The column names are in this language. */
@@ -47,7 +47,7 @@ export class Reports {
       site: this.parts.site,
       locality: this.parts.locality(),
       search: (what) => searchSales(what, this.parts),
-      report: (what) => this.parts.ledger.report(what),
+      report: (what) => this.parts.salesTotals.report(what),
       shifts: (before, limit) => this.parts.tickets().shifts.list(before, limit),
     });
   }

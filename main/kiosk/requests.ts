@@ -18,7 +18,7 @@ import type { Meter } from './meter';
 import { OpenRequests } from './openRequests';
 import { Reads } from './reads';
 import { Reports } from './reports';
-import { SalesLedger } from './salesLedger';
+import { SalesTotals } from './salesTotals';
 import type { SiteFiles } from './siteFiles';
 import type { ViewFeed } from './viewFeed';
 
@@ -97,8 +97,8 @@ export class Requests implements KioskService {
       now,
     });
     const kioskName = (id: KioskId) => links.addresses.get(id)?.name ?? `Kiosk ${id}`;
-    const ledger = new SalesLedger({ tickets, hours: new Hours(timeZone), kioskName });
-    this.reports = new Reports({ session: this.session, tickets, history, ledger, readCode: code, site, locality: parts.locality });
+    const salesTotals = new SalesTotals({ tickets, hours: new Hours(timeZone), kioskName });
+    this.reports = new Reports({ session: this.session, tickets, history, salesTotals, readCode: code, site, locality: parts.locality });
   }
 
   async handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {

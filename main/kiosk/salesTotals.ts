@@ -21,7 +21,7 @@ interface Cell {
 
 type Mutable = { -readonly [K in keyof Figures]: Figures[K] };
 
-export interface LedgerParts {
+export interface TotalsParts {
   readonly tickets: () => Tickets;
   readonly hours: Hours;
   /** The name of a kiosk. */
@@ -32,7 +32,7 @@ export interface LedgerParts {
  * Figures of sales and refunds by hour, event, kiosk, clerk and payment. They are computed at the first report, and then updated
  * with new sales, so that the start of a kiosk does not wait for them.
  */
-export class SalesLedger {
+export class SalesTotals {
   private cells = new Map<string, Cell>();
   private counted: Tickets | null = null;
   private sale = 0;
@@ -40,7 +40,7 @@ export class SalesLedger {
   private corrections = 0;
   private running: Promise<void> = Promise.resolve();
 
-  constructor(private readonly parts: LedgerParts) {}
+  constructor(private readonly parts: TotalsParts) {}
 
   /** Reports on the whole hours that begin within the requested time. */
   report(query: ReportQuery): Promise<SalesReport> {
