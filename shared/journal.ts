@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from './ballot';
+import type { LedgerRecord } from './reserves';
 import type { Snapshot } from './snapshot';
 import { commandSchema, foundingSchema, valueSchema } from './values';
 
@@ -31,4 +32,6 @@ export interface PersistedState {
   readonly promised: Ballot;
   /** The journal, oldest first. */
   readonly records: readonly JournalRecord[];
+  /** The ledger, oldest first; by default empty. */
+  readonly ledger?: readonly LedgerRecord[];
 }

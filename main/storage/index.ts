@@ -1,5 +1,6 @@
 export { Archive } from './archive';
 export { readArchive } from './archiveReader';
 export { StorageError, type StorageFault } from './errors';
+export { readLedger } from './ledgerFile';
 export { SnapshotFolder } from './snapshots';
 export { Store, type StoreOptions } from './store';

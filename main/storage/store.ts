@@ -5,6 +5,7 @@ import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT }
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
 import type { JournalRecord, PersistedState } from '../../shared/journal';
+import type { LedgerRecord } from '../../shared/reserves';
 import type { Snapshot } from '../../shared/snapshot';
 import { commandsOf } from '../../shared/values';
 import { Archive } from './archive';
@@ -24,6 +25,7 @@ import {
   segmentFile,
   slotOf,
 } from './journal';
+import { LEDGER, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
 import { type JournalDocument, Segment, type Write, writeThrough } from './segment';
 import { SnapshotFolder } from './snapshots';
@@ -58,12 +60,14 @@ interface Opened {
   readonly snapshot: Snapshot | null;
   readonly archive: Archive;
   readonly witness: Witness;
+  readonly ledgerFile: LedgerFile;
+  readonly ledger: readonly LedgerRecord[];
   /** Highest promise in the deleted segments. */
   readonly promisedBefore: Ballot;
   readonly rejoins: boolean;
 }
 
-/** One kiosk's data folder: journal, snapshots and archive. */
+/** One kiosk's data folder: journal, snapshots, archive and ledger. */
 export class Store {
   /** What was repaired while opening, in words. */
   readonly notes: readonly string[];
@@ -76,6 +80,7 @@ export class Store {
   private readonly segments: SegmentInfo[];
   private readonly summary: Summary;
   private readonly witness: Witness;
+  private readonly ledgerFile: LedgerFile;
   private segment: Segment;
   private lastId: number;
   private snapshotSlot: Slot;
@@ -93,7 +98,8 @@ export class Store {
     this.rejoins = opened.rejoins;
     this.archive = opened.archive;
     this.snapshots = opened.snapshots;
-    this.persisted = { snapshot: opened.snapshot, promised: opened.promisedBefore, records: opened.records };
+    this.persisted = { snapshot: opened.snapshot, promised: opened.promisedBefore, records: opened.records, ledger: opened.ledger };
+    this.ledgerFile = opened.ledgerFile;
     this.summary = opened.summary;
     this.witness = opened.witness;
     this.segment = opened.segment;
@@ -126,12 +132,23 @@ export class Store {
       await this.segment.append(this.documents(records));
       this.wrote(records);
       this.witness.note(this.lastId);
-      if (!this.hasSales && records.some(isSale)) {
+      if (!this.hasSales && records.some(handsOutNumbers)) {
         this.hasSales = true;
         await noteSales(this.options.witnesses, this.options.folder, this.options.uid);
       }
     } catch (error) {
       this.failed = ioError('journal', this.options.folder, error);
+      throw this.failed;
+    }
+  }
+
+  /** Appends to the ledger; resolves once the records are durable and counted. Calls must not overlap. */
+  async record(records: readonly LedgerRecord[]): Promise<void> {
+    if (this.failed !== null) throw this.failed;
+    try {
+      await this.ledgerFile.append(records);
+    } catch (error) {
+      this.failed ??= ioError('write', (error as NodeJS.ErrnoException).path ?? this.options.folder, error);
       throw this.failed;
     }
   }
@@ -172,6 +189,7 @@ export class Store {
   async close(): Promise<void> {
     await this.archive.close();
     await this.segment.close();
+    await this.ledgerFile.close();
     await this.witness.close();
     await this.lock.release();
   }
@@ -295,7 +313,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   for (const name of await readdir(folder)) if (REWRITE_NAME.test(name)) await rm(path.join(folder, name));
   const numbers = await segmentsIn(folder);
   const owner = await readMarker(options);
-  if (numbers.length === 0 && owner !== null)
+  if (numbers.length === 0 && (owner !== null || (await sizeOf(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // After a power cut during a checkpoint, some deleted segments may be back.
   const dropped = numbers.splice(
@@ -321,6 +339,8 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   // Before the witness is read: what another process writes there would come too late.
   await lock.add(head.incarnation);
   refuseCopy(options, owner, await Witness.read(options.witnesses, folder, head.incarnation), lastId);
+  const ledgerFile = new LedgerFile(options, head.incarnation);
+  const ledger = await ledgerFile.load(owner?.original === true);
   const archive = await Archive.open(folder);
   const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   const segment = await Segment.open(
@@ -343,6 +363,8 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     snapshot,
     archive,
     witness,
+    ledgerFile,
+    ledger,
     promisedBefore,
     rejoins: head.rejoins,
   });
@@ -413,6 +435,8 @@ async function begin(
     snapshot: null,
     archive,
     witness,
+    ledgerFile: new LedgerFile(options, incarnation),
+    ledger: [],
     promisedBefore: ZERO_BALLOT,
     rejoins: how.rejoins,
   });
@@ -432,7 +456,7 @@ async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayFoun
   return store;
 }
 
-function isSale(record: JournalRecord): boolean {
+function handsOutNumbers(record: JournalRecord): boolean {
   return (record.t === 'accept' || record.t === 'learn') && commandsOf(record.value).some(({ op }) => op === 'buy');
 }
 

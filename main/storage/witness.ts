@@ -94,7 +94,7 @@ function salesOf(uid: string): string {
 }
 
 /** The second file is for a user without a writable home folder. */
-function filesOf(folder: string, data: string, name: string): readonly string[] {
+export function filesOf(folder: string, data: string, name: string): readonly string[] {
   return [path.join(folder, name), path.join(path.dirname(path.resolve(data)), 'witnesses', name)];
 }
 

@@ -77,3 +77,12 @@ export const saleSecretSchema = z.int().min(1).max(0xffff_ffff);
 
 /** The text of a ticket's QR code. */
 export const codeSchema = z.string().trim().min(1).max(CODE_LETTERS_MAX);
+
+/** Id of a reserve: the slot of its `lend` and the place in the batch. */
+export const reserveIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,2}$/, 'must be a reserve as status lists it, for example 12.1');
+
+/** Fields of a command that may have to recall reserves. */
+export const recallFields = {
+  /** Reserves that an earlier try recalled in vain. This try does not wait for them. */
+  without: z.array(reserveIdSchema).optional(),
+};

@@ -1,0 +1,89 @@
+import { cp, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { LedgerRecord } from '../../shared/reserves';
+import { Store } from './store';
+
+const RECORDS: readonly LedgerRecord[] = [
+  { t: 'begun', uid: 'uid00000' },
+  { t: 'closed', reserve: '3.1' },
+];
+
+let root: string;
+let incarnation: string;
+/** The ledger's bytes after the first record, and after both. */
+let older: Buffer;
+let whole: Buffer;
+const folder = () => path.join(root, 'data');
+const ledger = () => path.join(folder(), 'ledger.db');
+const counter = () => path.join(root, 'state', `ledger-${incarnation}`);
+const open = () => Store.open({ folder: folder(), witnesses: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+
+const copy = () => rename(folder(), `${folder()}.old`).then(() => cp(`${folder()}.old`, folder(), { recursive: true }));
+
+async function restart() {
+  const store = await open();
+  await store.close();
+  return { isSame: store.incarnation === incarnation, ledger: store.takeState().ledger };
+}
+
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-ledger-'));
+  const store = await open();
+  ({ incarnation } = store);
+  await store.record(RECORDS.slice(0, 1));
+  older = await readFile(ledger());
+  await store.record(RECORDS.slice(1));
+  whole = await readFile(ledger());
+  await store.close();
+});
+afterEach(() => rm(root, { recursive: true }));
+
+describe('the ledger', () => {
+  it('keeps a record that a crash left uncounted, and counts it', async () => {
+    await writeFile(counter(), '1\n');
+    expect(await restart()).toEqual({ isSame: true, ledger: RECORDS });
+    expect(await readFile(counter(), 'utf8')).toBe('2\n');
+  });
+
+  it('drops a torn record that was never counted', async () => {
+    await writeFile(counter(), '1\n');
+    await writeFile(ledger(), whole.subarray(0, -9));
+    expect(await restart()).toEqual({ isSame: true, ledger: RECORDS.slice(0, 1) });
+  });
+
+  it.each([
+    ['put back in place', () => writeFile(ledger(), older)],
+    ['cut short', () => writeFile(ledger(), whole.subarray(0, -9))],
+    ['changed', () => writeFile(ledger(), String(whole).replace('3.1', '4.1'))],
+    ['deleted', () => rm(ledger())],
+    ['without its counter', () => rm(counter())],
+    ['copied', copy],
+  ])('begins a new incarnation if it is %s', async (_, spoil) => {
+    await spoil();
+    expect(await restart()).toEqual({ isSame: false, ledger: [] });
+  });
+
+  it('may be moved to another disk once it has ended', async () => {
+    const store = await open();
+    await store.record([{ t: 'ended' }]);
+    await store.close();
+    await copy();
+    expect(await restart()).toMatchObject({ isSame: true });
+  });
+
+  it('is not set aside while its counter can not be read', async () => {
+    await rm(counter());
+    await mkdir(counter());
+    await expect(open()).rejects.toMatchObject({ fault: 'io' });
+  });
+
+  it('stops the store if its counter can not be written', async () => {
+    const store = await open();
+    await rm(path.dirname(counter()), { recursive: true });
+    await expect(store.record(RECORDS.slice(1))).rejects.toThrow(/ledger-/);
+    await expect(store.append([{ t: 'chosen', slot: 1 }])).rejects.toThrow();
+    await store.close();
+  });
+});

@@ -1,0 +1,108 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
+import { newer, StorageError } from './errors';
+import { cutAside, FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
+import { scan } from './line';
+import { Segment, writeThrough } from './segment';
+import { filesOf } from './witness';
+
+export const LEDGER = 'ledger.db';
+
+/** Reads a ledger up to its first fault. @throws the system's error, or a StorageError for a record that it does not understand */
+export async function readLedger(file: string) {
+  const bytes = await readFile(file);
+  const { payloads, tail, goodBytes } = scan(bytes);
+  const records = payloads.map((payload) => {
+    const parsed = ledgerRecordSchema.safeParse(JSON.parse(payload).record);
+    if (!parsed.success) throw newer(file);
+    return parsed.data;
+  });
+  return { records, tail, goodBytes, bytes };
+}
+
+/**
+ * The ledger in the data folder, and the count of its records outside of it. A kiosk that is cut off has no peer to notice that its folder
+ * was put back from a copy; only the counter does. Both files are made with the first record.
+ */
+export class LedgerFile {
+  private readonly file: string;
+  /** The places where the counter may be, and the one where it is. */
+  private readonly places: readonly string[];
+  private counter: string | null = null;
+  private segment: Segment | null = null;
+  private appending: Promise<void> = Promise.resolve();
+
+  constructor({ folder, witnesses }: { readonly folder: string; readonly witnesses: string }, incarnation: string) {
+    this.file = path.join(folder, LEDGER);
+    this.places = filesOf(witnesses, folder, `ledger-${incarnation}`);
+  }
+
+  /**
+   * Reads what earlier runs wrote, and makes sure that all of it is durable and counted.
+   * @param original false if the data folder is a copy
+   * @throws StorageError `damaged` if records may be missing, or another folder may sell from the same reserve
+   */
+  async load(original: boolean): Promise<readonly LedgerRecord[]> {
+    const { file } = this;
+    const read = (await sizeOf(file)) === null ? null : await readLedger(file);
+    const records = read?.records ?? [];
+    const counted = await this.readCounter(records.length > 0);
+    const fault = read?.tail === 'damaged' ? 'is damaged' : ledgerFault({ records, counted, original });
+    if (fault !== null) throw new StorageError('damaged', `the ledger ${file} ${fault}, so this kiosk can't know what it has sold`);
+    if (read?.tail === 'torn') await cutAside(file, read.goodBytes, read.bytes);
+    if (records.length === 0) return [];
+    this.segment = await Segment.open(file, records.length, writeThrough);
+    await count(this.counter!, records.length);
+    return records;
+  }
+
+  /** Resolves once the records are durable, and then their count. Calls must not overlap. */
+  append(records: readonly LedgerRecord[]): Promise<void> {
+    this.appending = this.write(records);
+    return this.appending;
+  }
+
+  async close(): Promise<void> {
+    await this.appending.catch(() => undefined);
+    await this.segment?.close();
+  }
+
+  private async write(records: readonly LedgerRecord[]): Promise<void> {
+    // The counter comes first: a ledger without one is not trusted.
+    this.counter ??= await makeCounter(this.places[0]!).catch(() => makeCounter(this.places[1]!));
+    this.segment ??= await Segment.open(this.file, 0, writeThrough);
+    const first = this.segment.count + 1;
+    await this.segment.append(records.map((record, index) => ({ _id: first + index, record })));
+    await count(this.counter, this.segment.count);
+  }
+
+  /** Null if there is none. @throws the system's error if one is expected and can't be read: that may pass, and is no damage */
+  private async readCounter(expected: boolean): Promise<number | null> {
+    let highest: number | null = null;
+    const errors: NodeJS.ErrnoException[] = [];
+    for (const place of this.places) {
+      const text = await readFile(place, 'utf8').catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== 'ENOENT') errors.push(error);
+        return '';
+      });
+      if (!/^\d+\n$/.test(text) || Number(text) < (highest ?? 0)) continue;
+      highest = Number(text);
+      this.counter = place;
+    }
+    if (expected && highest === null && errors.length > 0) throw errors[0];
+    return highest;
+  }
+}
+
+async function makeCounter(file: string): Promise<string> {
+  const folder = path.dirname(file);
+  await makeFolder(folder, FOLDER_MODE);
+  await syncFolder(path.dirname(folder));
+  await count(file, 0);
+  return file;
+}
+
+function count(file: string, records: number): Promise<void> {
+  return writeDurably(file, () => `${records}\n`);
+}
