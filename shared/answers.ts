@@ -3,9 +3,11 @@ import type { GoodAnswer, GoodResult } from './commands';
 import type { EventAction } from './commands/event';
 import type { Hold, RequestId } from './commands/fields';
 import type { HoldAction } from './commands/hold';
+import type { ReportedSale } from './commands/settle';
 import type { ShiftAction } from './commands/shift';
 import type { Permission } from './constants';
 import type { Paid } from './payment';
+import type { Note, Numbers } from './reserves';
 import type { Said } from './said';
 import type { CategorySpec, EventSpec } from './site';
 import type { Command, HeldBack, Value } from './values';
@@ -14,6 +16,8 @@ import type { Command, HeldBack, Value } from './values';
 export type AppliedReason =
   | 'sold_out'
   | 'not_enough'
+  /** The one reason that is not final: reserves have to come back first. The kiosk tries again, and no client hears of it. */
+  | 'lent'
   | 'closed'
   | 'cancelled'
   | 'withdrawn'
@@ -99,6 +103,8 @@ export type CommandResult =
       /** The message as code and values, for a window in another language. */
       readonly said: Said;
       readonly remaining?: number;
+      /** lent: the reserves that are recalled. */
+      readonly reserves?: readonly string[];
       /** already_used: the first admission. */
       readonly first?: Admission;
       /** wrong_event: the event on the ticket. */
@@ -134,7 +140,11 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly cancelled?: true;
   /** Tickets that are held for somebody, the oldest first; absent for none. They do not count as remaining. */
   readonly holds?: readonly Hold[];
-  /** Number of tickets that a lost part of the log may have sold. They are not on sale. */
+  /** A manager opened it again after it was over, so its sales no longer end by themselves. */
+  readonly reopened?: true;
+  /** How many of the remaining tickets are in reserves; absent for none. */
+  readonly lent?: number;
+  /** Number of tickets that a lost kiosk or a lost part of the log may have sold. They are not on sale. */
   readonly heldBack?: number;
   /** The highest free number is sold first, since a recovery. */
   readonly downward?: boolean;
@@ -179,6 +189,8 @@ export interface LoggedCommand {
   readonly change?: string;
   /** event, clerk, shift and hold: the same as data, for a screen in any language. */
   readonly action?: LoggedAction;
+  /** settle and write-off. */
+  readonly reserve?: string;
   /** admit: the ticket. */
   readonly number?: number;
   readonly clerk: string;
@@ -194,6 +206,15 @@ export interface LoggedCommand {
     readonly payment?: Paid;
     readonly shift?: number | null;
     readonly hold?: string;
+    /** lend: the new reserve and its numbers. */
+    readonly reserve?: string;
+    readonly lent?: readonly Numbers[];
+    /** settle and import. */
+    readonly sales?: readonly ReportedSale[];
+    readonly notes?: readonly Note[];
+    /** settle and write-off: numbers that are on sale again, or stay out of sale. */
+    readonly freed?: readonly Numbers[];
+    readonly heldBack?: readonly Numbers[];
     /** shift: the result of closing it. */
     readonly closed?: Counted;
     /** admit, already_used: the first admission. */

@@ -245,7 +245,7 @@ describe('any line', () => {
 
 describe('help', () => {
   it('lists every command once, and each can be parsed', () => {
-    const names = [...HELP_TEXT.matchAll(/^([a-z_]+)/gm)].map(([name]) => name);
+    const names = [...HELP_TEXT.matchAll(/^([a-z_-]+)/gm)].map(([name]) => name);
     expect([...new Set(names)]).toEqual([
       'buy',
       'cancel',
@@ -263,6 +263,8 @@ describe('help', () => {
       'status',
       'add_kiosk',
       'change',
+      'import',
+      'write-off',
       'recover',
       'stop',
       'exit',

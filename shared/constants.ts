@@ -29,7 +29,9 @@ export const PAGE_BYTES = 256 * 1024;
 export const PROTOCOL_VERSION = 1;
 
 /** The newest version of commands that this program supports. The log says which version may be proposed. */
-export const COMMANDS_VERSION = 1;
+export const COMMANDS_VERSION = 2;
+/** The version of commands that brought reserves. */
+export const RESERVES_VERSION = 2;
 
 /** Kiosks compare their state hashes at multiples of this slot number. */
 export const HASH_INTERVAL = 64;
@@ -40,6 +42,10 @@ export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;
 /** Most tickets of an event, and highest price of a ticket. */
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;
+
+/** Most tickets in a kiosk's reserve: of one event, and of all events together. */
+export const MAX_KEEP = 500;
+export const MAX_RESERVE = 999;
 
 /** Most tickets in one buy. */
 export const MAX_TICKETS_PER_BUY = 100;

@@ -8,6 +8,10 @@ function listed(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
 }
 
+function holders(kiosks: readonly KioskId[], n: number): string {
+  return kiosks.length === 1 ? `kiosk ${kiosks[0]} holds ${n} and is cut off` : `kiosks ${kiosks.join(', ')} hold ${n} and are cut off`;
+}
+
 /** What a refused request would have done. */
 export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
 
@@ -72,6 +76,49 @@ const DOING = {
  * language. A value named `detail` is a message of the system, a spooler or a library, which is not translated.
  */
 export const ENGLISH = {
+  // Reserves.
+  lent: () => 'reserves have to come back first; the kiosk tries again by itself',
+  sold_out_but_lent: (name: string, kiosks: readonly KioskId[], n: number) => `${name} is sold out; ${holders(kiosks, n)}`,
+  not_enough_but_lent: (name: string, left: number, kiosks: readonly KioskId[], n: number) =>
+    `only ${left} of ${name} left (${holders(kiosks, n)}); choose fewer`,
+  below_lent: (smallest: number, name: string) =>
+    `${name} needs at least ${smallest} tickets for what is sold, held or in reserves; to get the reserves back, set the number to keep to 0, and write off lost ones`,
+  none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
+  few_left_here: (name: string, left: number) => `this kiosk is cut off and has only ${left} of ${name} left; choose fewer`,
+  needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
+  sale_unreported: (sale: string, kiosk: KioskId) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
+  only_selling: (notDone: NotDone) =>
+    `${NOT_DONE[notDone]}: this kiosk is cut off, and only sells from its reserve; try again when the network is back`,
+  not_reported_by: (kiosk: KioskId) =>
+    `kiosk ${kiosk} is connected, but has not reported this sale; scan again in a few seconds, and call a manager if it is still refused`,
+  sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
+  ticket_of_thief: (kiosk: KioskId) =>
+    `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
+  unknown_reserve: (reserve: string) => `there is no open reserve ${reserve}; status lists the reserves`,
+  write_off_asks: (event: string, first: number, last: number) =>
+    `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
+  holder_runs: (kiosk: KioskId) =>
+    `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
+  reserve_lost: (reserve: string, kiosk: KioskId) =>
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; import its ledger.db if you have it, and once it can never sell again: write-off ${reserve}`,
+  ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
+  no_ledger: (file: string) =>
+    `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
+  ledger_in_part: (file: string, sales: number) =>
+    `${file} is damaged, and only ${sales} new sales could be read and imported; count the others by their tickets before you write off`,
+  note_sold_twice: (number: number, event: string, sale: string, other: string) =>
+    `ticket ${number} of ${event} was sold twice, in sales ${other} and ${sale}; refund one of them`,
+  note_repeated: (sale: string, other: string) =>
+    `one request made two sales, ${other} and ${sale}; if the customer paid only once, refund one of them`,
+  note_replaced: (sale: string, other: string) => `sale ${sale} replaces sale ${other}, which was never printed; there is nothing to do`,
+  note_request_cancelled: (sale: string) =>
+    `sale ${sale} is valid, although its request was cancelled elsewhere; if nobody has its tickets, refund it`,
+  note_price_changed: (sale: string) => `the price has changed meanwhile; sale ${sale} keeps the price that was paid`,
+  note_shift_closed: (sale: string) => `the shift of sale ${sale} was closed meanwhile; the sale is listed beside its Z report`,
+  note_event_cancelled: (sale: string, event: string) => `${event} was cancelled meanwhile; sale ${sale} is on the list of refunds`,
+  note_event_lost: (sale: string, event: string) =>
+    `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
+
   // Refusals from the log.
   no_events: () => 'this site has no events yet; ask a manager to add one',
   unknown_event: (event: string, known: readonly string[], more: number) => `there is no event "${event}"; events: ${listed(known, more)}`,

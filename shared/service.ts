@@ -3,6 +3,7 @@ import type { KioskId, Slot } from './ballot';
 import type { Paid } from './payment';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
+import type { OwnReserve, ReserveView } from './reserves';
 import type { Said } from './said';
 import type { Approval, SessionView } from './session';
 import type { Command } from './values';
@@ -107,6 +108,10 @@ export interface KioskView {
   readonly problem: string | null;
   /** What the operator should correct. The kiosk sells nevertheless. */
   readonly warnings: readonly Said[];
+  /** Who holds which numbers, as far as the log is known here. */
+  readonly reserves: readonly ReserveView[];
+  /** Null if this kiosk has never asked for a reserve. */
+  readonly reserve: OwnReserve | null;
 }
 
 /** live: some tickets are valid. */
@@ -115,7 +120,7 @@ export type SaleStatus = 'live' | 'cancelled' | 'void';
 /** void: it was given back, and is no longer valid. */
 export type TicketState = 'good' | 'used' | 'void';
 
-/** A committed sale. */
+/** A sale in the log, or in this kiosk's ledger. */
 export interface SaleView {
   readonly sale: string;
   readonly requestId: string;
@@ -125,6 +130,8 @@ export interface SaleView {
   /** ms since 1970, by the log's time. */
   readonly at: number;
   readonly status: SaleStatus;
+  /** Only this kiosk's ledger has it so far. `slot` is that of its reserve. */
+  readonly unreported?: true;
   readonly total: number;
   readonly payment: Paid;
   /** The shift in which it was sold; null for none. */
@@ -182,6 +189,6 @@ export interface KioskService {
   subscribe(listener: (view: KioskView) => void): () => void;
   /** At most `limit` applied entries from slot `from` on. */
   log(from: Slot, limit: number): Promise<LogPageView>;
-  /** A committed sale, or null. */
+  /** A sale in the log or in this kiosk's ledger, or null. */
   sale(id: string): SaleView | null;
 }

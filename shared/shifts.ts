@@ -48,5 +48,7 @@ export interface ShiftView {
     readonly difference: number;
     /** Sales in these totals that were cancelled after the shift was closed; null for none. */
     readonly cancelledSince: SumsByKind | null;
+    /** Sales from a reserve that were reported after the shift was closed. They are not in the totals. Absent for none. */
+    readonly reportedSince?: SumsByKind;
   } | null;
 }

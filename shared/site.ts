@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from './ballot';
-import { MAX_CAPACITY, MAX_PRICE_CENTS, NAME_ID, PAGE_BYTES } from './constants';
+import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS, NAME_ID, PAGE_BYTES } from './constants';
 
 export const nameIdSchema = z.string().regex(NAME_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
 
@@ -27,6 +27,8 @@ export const eventSchema = z.strictObject({
   salesEnd: z.iso.datetime({ offset: true }).optional(),
   /** People may leave and come back. */
   reentry: z.boolean().optional(),
+  /** How many tickets each kiosk keeps in reserve, to sell while it is cut off. By default none. */
+  keep: z.int().min(0).max(MAX_KEEP).optional(),
   /** Number of tickets. All categories share them. */
   capacity: z.int().min(1).max(MAX_CAPACITY),
   categories: z.array(categorySchema).min(1).max(20),

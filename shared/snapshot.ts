@@ -4,6 +4,7 @@ import { clerkNameSchema, permissionsSchema, pinHashSchema } from './clerks';
 import { holdSchema } from './commands/fields';
 import { ALPHA } from './constants';
 import { centsSchema } from './payment';
+import { reservesSchema } from './reserves';
 import { categorySchema, eventSchema, localitySchema, nameIdSchema } from './site';
 import { type Member, memberSchema, type Value } from './values';
 
@@ -113,6 +114,9 @@ export const snapshotHeadSchema = z.strictObject({
       heldBack: z.int().min(1).optional(),
       downward: z.literal(true).optional(),
       holds: z.array(holdSchema).optional(),
+      lent: z.int().min(1).optional(),
+      recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0) }).optional(),
+      soldTwice: z.array(z.int().min(1)).optional(),
     }),
   ),
   membership: z
@@ -132,6 +136,9 @@ export const snapshotHeadSchema = z.strictObject({
   openShifts: z.array(openShiftSchema),
   /** Number of the newest shift. */
   lastShift: rowSchema,
+  /** Both are absent until a site uses reserves. */
+  reserves: reservesSchema.optional(),
+  reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
   firstRows: z.strictObject({
     sales: rowSchema,
     undone: rowSchema,

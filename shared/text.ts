@@ -1,6 +1,7 @@
 import type { Answer, LogEntryView, LoggedCommand, ProgressAnswer } from './answers';
 import { definitionOf, loggedDefinitionOf } from './commands';
 import { type ShowAnswer, show } from './commands/show';
+import { reserveLine } from './reserveWords';
 
 /** Width of the column with `founding` or `kiosk 12`. */
 const WHO_WIDTH = 8;
@@ -19,11 +20,13 @@ export function progressText(progress: ProgressAnswer): string {
   return `kiosk ${progress.kiosk}: ${PROGRESS_WORDS[progress.progress]} ${progress.percent} %`;
 }
 
-/** The lines of `show`: the state, then one per hold and one per entry. */
+/** The lines of `show`: the state, then one per hold, reserve, alarm and entry. */
 export function* showLines(answer: ShowAnswer, currency: string): Generator<string> {
   yield show.answerText(answer);
   for (const { id: event, holds = [] } of answer.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
+  for (const reserve of answer.state.reserves ?? []) yield reserveLine(reserve);
+  for (const alarm of answer.state.alarms ?? []) yield `alarm: ${alarm}`;
   for (const entry of answer.log) yield entryLine(entry, currency);
 }
 

@@ -28,6 +28,8 @@ export const foundingSchema = z.strictObject({
   locality: localitySchema,
   members: z.array(memberSchema).min(1).max(9),
   events: z.array(eventSchema).min(1).max(200),
+  /** The version of commands that all founders support; by default the first. */
+  version: z.int().min(2).optional(),
 });
 /** Slot 1: the founders, the events, and the site's currency, time zone and place. All founders have signed it. */
 export type Founding = z.infer<typeof foundingSchema>;

@@ -1,6 +1,6 @@
 import type { Answer, Refusal } from '../../shared/answers';
-import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest, show } from '../../shared/commands/show';
-import { entryLine } from '../../shared/text';
+import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../shared/commands/show';
+import { entryLine, showLines } from '../../shared/text';
 
 /** Entries per page of `show`. Small pages let the kiosk sell between them. */
 const SHOW_PAGE = 250;
@@ -50,7 +50,7 @@ export async function* showText(
 ): AsyncGenerator<readonly string[], Refusal | null> {
   const read = pages(ask, request);
   let next = await read.next();
-  if (!next.done) yield [show.answerText(next.value.first)];
+  if (!next.done) yield [...showLines({ ...next.value.first, log: [] }, kiosk.currency)];
   for (; !next.done; next = await read.next()) yield next.value.log.map((entry) => entryLine(entry, kiosk.currency));
   return next.value;
 }

@@ -1,26 +1,36 @@
+import type { CommandResult } from '../../shared/answers';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { KioskId } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
 import type { JournalRecord } from '../../shared/journal';
 import type { Message } from '../../shared/messages';
+import type { LedgerRecord } from '../../shared/reserves';
 import type { Said } from '../../shared/said';
 import type { Snapshot } from '../../shared/snapshot';
+import type { Command } from '../../shared/values';
 import type { Input, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 
-export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancels' | 'logVersion' | 'deadline'> {
+export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancels' | 'logVersion' | 'deadline' | 'recallsFirst'> {
   /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
   readonly snapshotSlots: number;
   readonly snapshotCommands: number;
   /** Makes the application: empty, or restored from a snapshot. */
   readonly application: (snapshot: Snapshot | null) => Tickets;
+  /** Serial number of this kiosk's certificate, and whether the site file revokes one. */
+  readonly certificate: () => string;
+  readonly isRevoked: (certificate: string) => boolean;
+  /** False while something other than the network stops this kiosk's sales. */
+  readonly maySellAlone: () => boolean;
 }
 
 /** Inputs of the engine. */
 export type Event =
-  | Exclude<Input, { readonly type: 'durable' | 'applied' | 'snapshot' | 'installed' }>
+  | Exclude<Input, { readonly type: 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-chosen' }>
   /** The last append is durable. */
   | { readonly type: 'appended' }
+  /** The last records of the ledger are durable, and so is their count outside the data folder. */
+  | { readonly type: 'recorded' }
   /** The last snapshot is durable, and so is the archive up to it. */
   | { readonly type: 'saved' };
 
@@ -31,6 +41,10 @@ export type Effect =
    * that the newest snapshot replaces.
    */
   | { readonly type: 'append'; readonly records: readonly JournalRecord[]; readonly checkpoint: boolean }
+  /** Append the records to the ledger, and report `recorded` once they are durable and counted. */
+  | { readonly type: 'record'; readonly records: readonly LedgerRecord[] }
+  /** A command has its answer from the ledger, not from the log. */
+  | { readonly type: 'answered'; readonly command: Command; readonly result: CommandResult }
   /** Write the snapshot, and report `saved` once it is durable. */
   | { readonly type: 'save'; readonly snapshot: Snapshot }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }
@@ -41,7 +55,7 @@ export type Effect =
   /** A read is confirmed, and everything up to its index is applied. */
   | { readonly type: 'confirmed'; readonly id: RequestId }
   /**
-   * A command has left this kiosk or entered its journal. It may take effect from now on, so its client can no longer be told "not
+   * A command has left this kiosk or entered its journal or ledger. It may take effect from now on, so its client can no longer be told "not
    * sold".
    */
   | { readonly type: 'departed'; readonly id: RequestId }
@@ -49,7 +63,7 @@ export type Effect =
   | { readonly type: 'stop'; readonly why: Stop };
 
 export type Stop =
-  /** The disk has lost votes of this kiosk: it must not vote again. */
+  /** The disk has lost votes or the ledger of this kiosk: it must not vote again. */
   | { readonly kind: 'forgot'; readonly why: Said }
   /** A majority has a different state: this kiosk's data must not be used again. */
   | { readonly kind: 'contradicted'; readonly why: string }

@@ -6,12 +6,15 @@ import { HASH_INTERVAL } from '../../shared/constants';
 import { invariant } from '../../shared/invariant';
 import type { PersistedState } from '../../shared/journal';
 import type { Message } from '../../shared/messages';
-import { told } from '../../shared/said';
+import { said, told } from '../../shared/said';
+import type { SaleView } from '../../shared/service';
 import type { Snapshot } from '../../shared/snapshot';
 import { type Command, commandsOf, type Value } from '../../shared/values';
 import { type Committed, type Envelope, type Identity, type Input, type Lsn, type Millis, Replica, type ReplicaView } from '../paxos';
 import { cancelledBy, type Tickets } from '../tickets';
+import { isAutomatic } from './borrower';
 import type { Effect, EngineConfig, Event } from './effects';
+import { Escrow } from './escrow';
 import { ENGINE_RULES, type EngineRules } from './rules';
 
 /** Records that are appended together. */
@@ -28,7 +31,10 @@ interface Group {
  * simulator run this same engine.
  */
 export class Engine {
+  readonly escrow: Escrow;
   private readonly replica: Replica;
+  /** Inputs that the escrow has for the replica. */
+  private readonly inputs: Input[] = [];
   private application: Tickets;
   private effects: Effect[] = [];
   private stopped = false;
@@ -57,7 +63,11 @@ export class Engine {
     this.replica = new Replica(
       {
         ...config,
-        isAnswered: (command) => this.application.answer(command) !== null,
+        // `keep` enters the log by a command, once every kiosk understands it.
+        events: config.events.map(({ keep: _, ...event }) => event),
+        recallsFirst: ({ change, without = [] }) =>
+          this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)),
+        isAnswered: (command) => isAutomatic(command) || this.application.answer(command) !== null,
         cancels: cancelledBy,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
@@ -65,6 +75,18 @@ export class Engine {
       persisted,
       this.application.memberships,
       rules,
+    );
+    this.escrow = new Escrow(
+      {
+        config,
+        rules,
+        replica: this.replica,
+        tickets: () => this.application,
+        now: () => this.now,
+        tell: (input) => this.inputs.push(input),
+        emit: (effect) => this.effects.push(effect),
+      },
+      persisted.ledger ?? [],
     );
   }
 
@@ -82,10 +104,26 @@ export class Engine {
       const saved = events.some(({ type }) => type === 'saved');
       this.replica.step(now, ...events.flatMap((event) => this.inputsOf(event)));
       this.drain(saved);
+      this.reviewEscrow();
     }
     const { effects } = this;
     this.effects = [];
     return effects;
+  }
+
+  /** A sale in this kiosk's ledger or in the log; null for none. */
+  sale(id: string): SaleView | null {
+    return this.escrow.ledger.view(id) ?? this.application.sale(id);
+  }
+
+  /** The secret in the codes of such a sale's tickets; null if there is no such sale. */
+  secretOf(id: string): number | null {
+    return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.secretOf(id);
+  }
+
+  /** The log's answer to a command, if it is certain. Null if the command has to be proposed, also when the ledger will answer it. */
+  answer(command: Command): CommandResult | null {
+    return this.escrow.ledger.answer(command) === null ? this.application.answer(command) : null;
   }
 
   /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */
@@ -118,7 +156,8 @@ export class Engine {
   }
 
   view(now: Millis): ReplicaView {
-    return this.replica.view(now);
+    const view = this.replica.view(now);
+    return { ...view, pending: this.escrow.pending(view.pending) };
   }
 
   /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
@@ -132,7 +171,10 @@ export class Engine {
   }
 
   private inputsOf(event: Event): readonly Input[] {
+    if (this.escrow.intercepts(event)) return [];
     switch (event.type) {
+      case 'recorded':
+        return [];
       case 'appended':
         return [this.appended()];
       case 'saved':
@@ -140,6 +182,17 @@ export class Engine {
       default:
         return [event];
     }
+  }
+
+  /** Lets the escrow and the replica take turns until neither has anything left to do. */
+  private reviewEscrow(): void {
+    if (!this.stopped && this.escrow.lostLedger) this.stop({ kind: 'forgot', why: said('ledger_gone') });
+    if (this.stopped) return;
+    this.escrow.review();
+    if (this.inputs.length === 0) return;
+    this.replica.step(this.now, ...this.inputs.splice(0));
+    this.drain(false);
+    this.reviewEscrow();
   }
 
   private appended(): Input {
@@ -166,6 +219,7 @@ export class Engine {
     this.application = this.config.application(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
+    this.escrow.onInstalled();
     return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships } };
   }
 
@@ -179,7 +233,10 @@ export class Engine {
       if (ready.contradicted !== null) this.stop({ kind: 'contradicted', why: ready.contradicted });
       else if (ready.amnesia !== null) this.stop({ kind: 'forgot', why: ready.amnesia });
       if (this.stopped) return;
-      for (const id of ready.departed) this.effects.push({ type: 'departed', id });
+      for (const id of ready.departed) {
+        this.effects.push({ type: 'departed', id });
+        this.escrow.onDeparted(id);
+      }
       this.write(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
       // Start the append first: the disk works while committed entries are applied.
@@ -234,14 +291,16 @@ export class Engine {
 
   /** Returns false if the entry needs a newer version of the app; nothing more is applied then. */
   private apply({ slot, ballot, value }: Committed): boolean {
-    if (value.kind === 'version' && value.version > this.config.supports) {
-      this.stop({ kind: 'too_old', version: value.version });
+    const version = 'version' in value ? (value.version ?? 0) : 0;
+    if (version > this.config.supports) {
+      this.stop({ kind: 'too_old', version });
       return false;
     }
     const results = this.application.apply(slot, value);
     this.commandsSinceSnapshot += commandsOf(value).length;
     const hash = this.application.hashLater();
     this.effects.push({ type: 'applied', entry: new Applied(slot, ballot, value, results, hash) });
+    for (const [index, command] of commandsOf(value).entries()) this.escrow.onApplied(command, results[index]!);
     if (slot % HASH_INTERVAL === 0) this.replica.step(this.now, { type: 'applied', slot, hash: hash() });
     return true;
   }

@@ -6,10 +6,16 @@ export interface EngineRules extends Rules {
   mayLeave(after: Lsn, durable: Lsn): boolean;
   /** Whether the application may go on from another kiosk's snapshot: only once that is on the disk. */
   mayInstall(saved: boolean): boolean;
+  /** Whether a client may hear of the ledger's records up to `after`: only once they are durable. */
+  mayAnswer(after: number, durable: number): boolean;
+  /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
+  maySettle(written: number, durable: number): boolean;
 }
 
 export const ENGINE_RULES: EngineRules = {
   ...RULES,
   mayLeave: (after, durable) => after <= durable,
   mayInstall: (saved) => saved,
+  mayAnswer: (after, durable) => after <= durable,
+  maySettle: (written, durable) => written <= durable,
 };

@@ -15,7 +15,7 @@ export const REPORT_COLUMNS = [
 export const SHIFT_COLUMNS = [
   ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
   ...(['cashBack', 'cardBack', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
-  ...(['cashGivenUp', 'cardGivenUp'] as const),
+  ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
 ] as const;
 
 export type CsvColumn = (typeof SALE_COLUMNS | typeof REPORT_COLUMNS | typeof SHIFT_COLUMNS)[number];
@@ -78,6 +78,8 @@ export const CSV_WORDS: Readonly<Record<PrintLanguage, CsvWords>> = {
       difference: 'difference',
       cashGivenUp: 'cash cancelled since',
       cardGivenUp: 'card cancelled since',
+      cashReported: 'cash reported since',
+      cardReported: 'card reported since',
     },
     parts: {
       total: 'total',
@@ -137,6 +139,8 @@ export const CSV_WORDS: Readonly<Record<PrintLanguage, CsvWords>> = {
       difference: 'Differenz',
       cashGivenUp: 'bar, seither abgebrochen',
       cardGivenUp: 'Karte, seither abgebrochen',
+      cashReported: 'bar, seither gemeldet',
+      cardReported: 'Karte, seither gemeldet',
     },
     parts: {
       total: 'Summe',

@@ -54,6 +54,9 @@ async function founded() {
       batchesInFlight: 2,
       snapshotSlots: 1_000,
       snapshotCommands: 1_000,
+      certificate: () => '',
+      isRevoked: () => false,
+      maySellAlone: () => true,
       application: (snapshot) => new Tickets(snapshot),
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
@@ -62,6 +65,7 @@ async function founded() {
     now: () => performance.now(),
     append: async () => {},
     checkpoint: async () => {},
+    record: async () => {},
     saveSnapshot: async () => {},
     carryOut: (effect) => {
       if (effect.type === 'applied') applied.push(effect.entry);
@@ -140,6 +144,7 @@ function told(effects: readonly Effect[], ports: Partial<DriverPorts> = {}) {
     now: () => 0,
     append: nothing,
     checkpoint: nothing,
+    record: async () => {},
     saveSnapshot: nothing,
     carryOut: () => {},
     onPace: () => {},

@@ -1,4 +1,5 @@
 import type { JournalRecord } from '../../shared/journal';
+import type { LedgerRecord } from '../../shared/reserves';
 import type { Snapshot } from '../../shared/snapshot';
 import type { Command } from '../../shared/values';
 import { type Effect, type Engine, type Event, TICK_MS } from '../engine';
@@ -11,10 +12,12 @@ export interface DriverPorts {
   readonly append: (records: readonly JournalRecord[]) => Promise<void>;
   /** Like `append`, and then deletes the journal records that the newest snapshot replaces. */
   readonly checkpoint: (records: readonly JournalRecord[]) => Promise<void>;
+  /** Like `append`, for the ledger. */
+  readonly record: (records: readonly LedgerRecord[]) => Promise<void>;
   /** Resolves when the snapshot is durable, and the history up to it. */
   readonly saveSnapshot: (snapshot: Snapshot) => Promise<void>;
   /** Carries out all effects except disk writes. */
-  readonly carryOut: (effect: Exclude<Effect, { type: 'append' | 'save' }>) => void;
+  readonly carryOut: (effect: Exclude<Effect, { type: 'append' | 'record' | 'save' }>) => void;
   /** The site became quiet, or is in use again. */
   readonly onPace: () => void;
   /** Called when all effects of an event have been carried out. */
@@ -119,6 +122,9 @@ export class Driver {
       case 'append':
         void this.write(() => (effect.checkpoint ? this.ports.checkpoint(effect.records) : this.ports.append(effect.records)), 'appended');
         return;
+      case 'record':
+        void this.write(() => this.ports.record(effect.records), 'recorded');
+        return;
       case 'save':
         void this.write(() => this.ports.saveSnapshot(effect.snapshot), 'saved');
         return;
@@ -128,7 +134,7 @@ export class Driver {
     this.ports.carryOut(effect);
   }
 
-  private async write(work: () => Promise<void>, then: 'appended' | 'saved'): Promise<void> {
+  private async write(work: () => Promise<void>, then: 'appended' | 'recorded' | 'saved'): Promise<void> {
     try {
       await work();
     } catch (error) {

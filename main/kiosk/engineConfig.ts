@@ -1,9 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { type KioskSpec, localityOf, type SiteFile } from '../../shared/site';
+import { type KioskSpec, localityOf } from '../../shared/site';
 import type { EngineConfig } from '../engine';
+import { serialOf } from '../site/load';
 import type { Store } from '../storage';
 import { Tickets } from '../tickets';
+import type { SiteFiles } from './siteFiles';
 import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from './timing';
 
 /** Each run counts its heartbeat rounds from a random multiple of this. One run uses up less in years. */
@@ -11,7 +13,13 @@ const ROUNDS_PER_PROCESS = 2 ** 32;
 const FIRST_ROUND_MAX = 2 ** 20;
 
 /** The engine configuration of a real kiosk. */
-export function engineConfig(site: SiteFile, self: KioskSpec, { incarnation, rejoins }: Store): EngineConfig {
+export function engineConfig(
+  files: SiteFiles,
+  self: KioskSpec,
+  { incarnation, rejoins }: Store,
+  maySellAlone: () => boolean,
+): EngineConfig {
+  const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
   return {
     self: { kiosk, incarnation, name, host, port, priority },
@@ -24,6 +32,10 @@ export function engineConfig(site: SiteFile, self: KioskSpec, { incarnation, rej
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,
+    foundingVersion: COMMANDS_VERSION,
+    certificate: () => serialOf(files.credentials.bundle.cert),
+    isRevoked: (serial) => files.isRevoked(serial),
+    maySellAlone,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,
     batchesInFlight: BATCHES_IN_FLIGHT,

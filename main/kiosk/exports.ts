@@ -146,5 +146,7 @@ function shiftRow({ shift, kiosk, clerk, openedAt, float, totals, expected, clos
     closed === null ? '' : { cents: closed.difference },
     closed === null ? '' : { cents: closed.cancelledSince?.cash.cents ?? 0 },
     closed === null ? '' : { cents: closed.cancelledSince?.card.cents ?? 0 },
+    closed === null ? '' : { cents: closed.reportedSince?.cash.cents ?? 0 },
+    closed === null ? '' : { cents: closed.reportedSince?.card.cents ?? 0 },
   ];
 }

@@ -395,7 +395,7 @@ describe('reports', () => {
     apply(tickets, { op: 'cancel', requestId: 'c8', ...ann, at: 7_000, target: 'r3' });
     const parts = exportParts(tickets);
     expect((await exportCsv({ what: 'shifts' }, 'en', parts)).text.split('\r\n')[1]).toBe(
-      '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00',
+      '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
     );
     expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).text.split('\r\n')[1]).toBe(
       `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain"""`,

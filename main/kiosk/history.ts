@@ -89,7 +89,7 @@ export class History {
   /** Entries of slots [from, to] with commands about the event; other commands are left out. */
   async ofEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
     return (await this.range(from, to)).flatMap((view) => {
-      const commands = view.commands.filter((command) => command.items?.some((item) => item.event === event));
+      const commands = view.commands.filter((command) => itemsIn(command).some((item) => item.event === event));
       return commands.length === 0 ? [] : [{ ...view, commands }];
     });
   }
@@ -172,4 +172,12 @@ export class History {
       this.onFault(error as Error);
     }
   }
+}
+
+/** Everything in a command that names tickets of an event. */
+function itemsIn({
+  items = [],
+  result: { sales = [], lent = [], freed = [] },
+}: LogEntryView['commands'][number]): readonly { readonly event: string }[] {
+  return [...items, ...sales.flatMap((sale) => sale.items), ...lent, ...freed];
 }

@@ -1,5 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { ChosenPrinter } from '../../shared/printing';
+import type { ReserveView } from '../../shared/reserves';
 import { englishOf, type Said, saidOf, told } from '../../shared/said';
 import type { KioskService, KioskView } from '../../shared/service';
 import { type KioskSpec, type Locality, localityOf } from '../../shared/site';
@@ -28,6 +29,7 @@ import type { MetricsAddress } from './metricsAddress';
 import { openStore } from './openStore';
 import type { Reports } from './reports';
 import { Requests } from './requests';
+import { reserveAlarms, reserveViews } from './reserveViews';
 import { SalesGuard } from './salesGuard';
 import { type Files, readSiteFiles, SiteFiles } from './siteFiles';
 import { EXIT_MS, HAND_OVER_MS, QUIET_REVIEW_MS, REVIEW_MS, STARTING_MS, UPKEEP_MS } from './timing';
@@ -162,11 +164,13 @@ class Kiosk implements RunningKiosk {
     const persisted = store.takeState();
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
     this.history = new History(store.archive, { slot, hash }, onFault);
-    this.engine = new Engine(engineConfig(files.site, self, store), persisted);
+    const maySellAlone = () => this.problem === null && this.links.removedFrom === null && !this.files.credentials.early;
+    this.engine = new Engine(engineConfig(this.files, self, store, maySellAlone), persisted);
     this.driver = new Driver(this.engine, {
       now,
       append: (records) => store.append(records),
       checkpoint: (records) => store.checkpoint(records),
+      record: (records) => store.record(records),
       saveSnapshot: async (taken) => {
         await this.history.flush();
         await store.saveSnapshot(taken);
@@ -222,6 +226,7 @@ class Kiosk implements RunningKiosk {
       feed: this.feed,
       meter: this.meter,
       problem: () => this.problem,
+      reserves: () => this.reserves,
       recover: (heldBack) => this.recover(heldBack),
       stop: () => void this.stop(),
     });
@@ -248,7 +253,7 @@ class Kiosk implements RunningKiosk {
   }
 
   codeOf(ticket: Parameters<RunningKiosk['codeOf']>[0]): string {
-    return writeCode(ticket, this.files.ticketKey, this.engine.tickets);
+    return writeCode(ticket, this.files.ticketKey, this.engine);
   }
 
   printWith(port: PrintPort): void {
@@ -426,10 +431,14 @@ class Kiosk implements RunningKiosk {
     return this.engine.tickets.locality ?? localityOf(this.files.site);
   }
 
+  private get reserves(): readonly ReserveView[] {
+    return reserveViews(this.engine.tickets, [{ kiosk: this.self.id, incarnation: this.store.incarnation }, ...this.replica.peers]);
+  }
+
   private get warnings(): readonly Said[] {
     const clock = clockWarning(this.replica.clockOffMs);
     const locality = localityWarning(this.files.site, this.engine.tickets.locality);
-    return [clock, locality].filter((warning) => warning !== null);
+    return [...reserveAlarms(this.engine.tickets, this.reserves), clock, locality].filter((warning) => warning !== null);
   }
 
   private logWarnings(): void {
@@ -458,6 +467,8 @@ class Kiosk implements RunningKiosk {
       problem: this.problem,
       desk: this.session.view(),
       warnings: this.warnings,
+      reserves: this.reserves,
+      reserve: this.engine.escrow.view(),
     });
   }
 }

@@ -71,7 +71,7 @@ export class Links {
         salesGuard.onStatus(hello, hello);
         return linkRefusal(hello, self.id, salesGuard.logStatus, removedFrom) ?? this.duplicate(hello);
       },
-      isRevoked: (serial) => files.site.revoked?.includes(serial) === true,
+      isRevoked: (serial) => files.isRevoked(serial),
       onRemoved: (slot) => {
         this.removedAt = slot;
         onChange();

@@ -32,6 +32,8 @@ function make() {
     now: () => world.now,
     propose: ({ requestId }) => world.proposed.push(requestId),
     withdraw: (id) => world.withdrawn.push(id),
+    alone: () => false,
+    soldAlone: () => false,
     known: ({ requestId }) => world.known.get(requestId) ?? null,
     selling: () => world.selling,
   });

@@ -43,6 +43,10 @@ export interface OpenRequestPorts {
   readonly known: (command: Command) => CommandResult | null;
   /** A leader is reached, or will soon be elected. */
   readonly selling: () => boolean;
+  /** The kiosk sells from its reserve. */
+  readonly alone: () => boolean;
+  /** This request was sold from the reserve. Its try through the log was given up, so that result does not count. */
+  readonly soldAlone: (id: RequestId) => boolean;
 }
 
 /**
@@ -87,6 +91,20 @@ export class OpenRequests {
     for (const { command } of this.byId.get(id) ?? []) this.departed.set(id, command);
   }
 
+  /** The ledger has answered a command. */
+  onAnswered(command: Command, result: CommandResult): void {
+    this.departed.delete(command.requestId);
+    for (const request of this.byId.get(command.requestId) ?? []) {
+      if (request.command === command)
+        this.end(request, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result });
+      else {
+        // Another client used the same id, maybe for something else. The ledger answers it, too.
+        this.departed.set(command.requestId, request.command);
+        this.ports.propose(request.command);
+      }
+    }
+  }
+
   onEntry({ slot, value, results }: AppliedEntry): void {
     if (value.kind === 'batch') this.onBatch(value.commands, results, slot);
     if (value.kind === 'configuration') this.onApplied(value.command, slot, true);
@@ -96,7 +114,11 @@ export class OpenRequests {
   onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
     // In a batch of buys none can have cancelled another.
     const areCurrent = commands.every(({ op }) => op === 'buy');
-    for (const [index, command] of commands.entries()) this.onApplied(command, slot, false, areCurrent ? results[index] : undefined);
+    for (const [index, command] of commands.entries()) {
+      const result = results[index];
+      // After `lent` the engine tries again.
+      if (result?.ok !== false || result.reason !== 'lent') this.onApplied(command, slot, false, areCurrent ? result : undefined);
+    }
   }
 
   /**
@@ -128,8 +150,12 @@ export class OpenRequests {
       const { command } = request;
       const isOwn = applied !== null && request.first && isSameTry(command, applied);
       // Another request may use the same id for something else: each is told what the log says of its own contents.
-      const result = isOwn && current !== undefined && current.duplicate === undefined ? current : this.ports.known(command);
-      if (result === null) continue;
+      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.ports.soldAlone(id);
+      const result = isCurrent ? current : this.ports.known(command);
+      if (result === null) {
+        if (this.ports.soldAlone(id)) this.departed.set(id, command);
+        continue;
+      }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
       // A repeated change is in the log twice. The first one decides when it is in force.
       const repeated = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
@@ -167,7 +193,9 @@ export class OpenRequests {
       // An addition that waits at the leader for the new kiosk is under way, too.
       const underWay = this.isUnderWay(command) || (selling && isAddition(command));
       if (underWay) {
-        if (late) this.giveUp(request, { kind: 'timeout' });
+        // A kiosk that sells alone has a queue to serve: its printer and its clerk must not wait for the log.
+        if (late || (cutOff && command.op !== 'buy' && command.op !== 'change' && this.ports.alone()))
+          this.giveUp(request, { kind: 'timeout' });
       } else if (late || cutOff) this.giveUp(request, { kind: 'no_majority' });
     }
   }

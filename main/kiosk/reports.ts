@@ -10,12 +10,12 @@ import type { ClerkSession } from './clerkSession';
 import { exportCsv } from './exports';
 import type { History } from './history';
 import type { SalesTotals } from './salesTotals';
-import { searchSales } from './search';
+import { type SearchParts, searchSales } from './search';
 
 /** Most membership changes on the screen; a site has a handful per season. */
 const CHANGES_MAX = 100;
 
-export interface ReportsParts {
+export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
   readonly session: Pick<ClerkSession, 'may'>;
   readonly tickets: () => Tickets;
   readonly history: Pick<History, 'range'>;
@@ -46,7 +46,7 @@ export class Reports {
     return exportCsv(query, language, {
       site: this.parts.site,
       locality: this.parts.locality(),
-      search: (what) => searchSales(what, this.parts),
+      search: (what) => searchSales(what, { ...this.parts, unreported: () => [] }),
       report: (what) => this.parts.salesTotals.report(what),
       shifts: (before, limit) => this.parts.tickets().shifts.list(before, limit),
     });

@@ -1,13 +1,14 @@
 import type { Answer, ProgressAnswer } from '../../shared/answers';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Request } from '../../shared/requests';
+import type { ReserveView } from '../../shared/reserves';
 import type { Said } from '../../shared/said';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/service';
 import type { Locality } from '../../shared/site';
 import type { HeldBack } from '../../shared/values';
 import type { Effect, Engine } from '../engine';
 import { ClerkSession } from './clerkSession';
-import { readCode } from './codes';
+import { hasOtherKey, readCode } from './codes';
 import { Commands } from './commands';
 import type { PrintPort } from './commands/reprint';
 import type { Driver } from './driver';
@@ -37,6 +38,7 @@ export interface RequestsParts {
   readonly problem: () => Said | null;
   /** Begins a new generation of the site with this kiosk alone. */
   readonly recover: (heldBack: HeldBack | undefined) => void;
+  readonly reserves: () => readonly ReserveView[];
   readonly stop: () => void;
 }
 
@@ -50,7 +52,7 @@ export class Requests implements KioskService {
 
   constructor(private readonly parts: RequestsParts) {
     const { kiosk, files, engine, driver, history, links, feed } = parts;
-    const { site, demo = false } = files.site;
+    const { site, uid, demo = false } = files.site;
     const now = () => performance.now();
     const tickets = () => engine.tickets;
     const timeZone = () => parts.locality().timeZone;
@@ -60,7 +62,9 @@ export class Requests implements KioskService {
       now,
       propose: (command) => driver.propose(command),
       withdraw: (requestId) => driver.input({ type: 'withdraw', requestId }),
-      known: (command) => engine.tickets.answer(command),
+      known: (command) => engine.answer(command),
+      soldAlone: (id) => engine.escrow.ledger.ofRequest(id) !== undefined,
+      alone: () => engine.escrow.alone,
       selling: () => this.selling || (parts.problem() === null && engine.electing),
     });
     this.openRequests.remember(engine.view(now()).pending);
@@ -82,6 +86,11 @@ export class Requests implements KioskService {
       replica: () => engine.view(now()),
       pending: (id) => engine.pending(id),
       readCode: code,
+      mayBeForged: (text) => Boolean(files.site.revoked?.length) && hasOtherKey(text, files.ticketKey),
+      escrow: engine.escrow,
+      sale: (id) => engine.sale(id),
+      uid,
+      isRevoked: (serial) => files.isRevoked(serial),
       isEarly: () => files.credentials.early,
       view: () => feed.view,
       refreshSite: () => files.refreshSite(),
@@ -98,7 +107,17 @@ export class Requests implements KioskService {
     });
     const kioskName = (id: KioskId) => links.addresses.get(id)?.name ?? `Kiosk ${id}`;
     const salesTotals = new SalesTotals({ tickets, hours: new Hours(timeZone), kioskName });
-    this.reports = new Reports({ session: this.session, tickets, history, salesTotals, readCode: code, site, locality: parts.locality });
+    const unreported = () => engine.escrow.ledger.unreported().flatMap(({ sale }) => engine.sale(sale) ?? []);
+    this.reports = new Reports({
+      session: this.session,
+      tickets,
+      unreported,
+      history,
+      salesTotals,
+      readCode: code,
+      site,
+      locality: parts.locality,
+    });
   }
 
   async handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {
@@ -129,7 +148,7 @@ export class Requests implements KioskService {
   }
 
   sale(id: string): SaleView | null {
-    return this.parts.engine.tickets.sale(id);
+    return this.parts.engine.sale(id);
   }
 
   printWith(printer: PrintPort): void {
@@ -137,7 +156,7 @@ export class Requests implements KioskService {
   }
 
   /** An effect of the engine that a client may wait for. */
-  onEffect(effect: Extract<Effect, { type: 'applied' | 'installed' | 'confirmed' | 'departed' }>): void {
+  onEffect(effect: Extract<Effect, { type: 'applied' | 'installed' | 'confirmed' | 'departed' | 'answered' }>): void {
     switch (effect.type) {
       case 'applied':
         this.openRequests.onEntry(effect.entry);
@@ -147,6 +166,9 @@ export class Requests implements KioskService {
         return;
       case 'confirmed':
         this.reads.onConfirmed(effect.id);
+        return;
+      case 'answered':
+        this.openRequests.onAnswered(effect.command, effect.result);
         return;
       case 'departed':
         this.openRequests.onDeparted(effect.id);

@@ -11,14 +11,23 @@ const NUMBER = /^\d{1,7}$/;
 
 export interface SearchParts {
   readonly tickets: () => Tickets;
+  /** The sales that only this kiosk's ledger has, oldest first; by default none. They come before the first page. */
+  readonly unreported?: () => readonly SaleView[];
   readonly readCode: (text: string) => CodeCheck;
 }
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
-export async function searchSales(query: SearchQuery, { tickets: current, readCode }: SearchParts): Promise<SearchPage> {
+export async function searchSales(query: SearchQuery, { tickets: current, readCode, unreported }: SearchParts): Promise<SearchPage> {
   const begun = performance.now();
   const tickets = current();
-  const done = (sales: readonly SaleView[], next: number | null): SearchPage => ({ sales, next, tookMs: performance.now() - begun });
+  const own = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
+    (sale) => fits(sale, query) && isMeant(sale, query.text ?? '', readCode),
+  );
+  const done = (sales: readonly SaleView[], next: number | null): SearchPage => ({
+    sales: [...own.toReversed(), ...sales],
+    next,
+    tookMs: performance.now() - begun,
+  });
   const { text = '', event, before, limit, ...rest } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return done([], null);
@@ -45,6 +54,14 @@ function named(text: string, tickets: Tickets, readCode: (text: string) => CodeC
   if (ofRequest !== null) return ofRequest;
   const code = readCode(text);
   return code.ok && code.secret === tickets.secretOf(code.sale) ? tickets.sale(code.sale) : null;
+}
+
+/** Whether the text of a search fits a sale that is in no table. */
+function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchParts['readCode']): boolean {
+  if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
+  if (['', sale, requestId].includes(text)) return true;
+  const code = readCode(text);
+  return code.ok && code.sale === sale;
 }
 
 function fits(sale: SaleView, { event, from, to, kiosk, clerk, payment, status, shift }: SearchQuery): boolean {

@@ -65,6 +65,11 @@ export class SiteFiles {
     return this.files.ticketKey;
   }
 
+  /** Whether the site file revokes the certificate with this serial number. */
+  isRevoked(serial: string): boolean {
+    return this.site.revoked?.includes(serial) === true;
+  }
+
   /** Reads changed files. Called regularly. */
   async review(): Promise<void> {
     const renewed = await this.credentials.renewed();

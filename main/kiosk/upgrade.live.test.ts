@@ -118,6 +118,12 @@ describe('the kept release', () => {
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(said.refunds);
     expect(await site.ask(2, { op: 'admit', code: said.code, gate: 'match' })).toMatchObject({ ok: true });
     await site.insist(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
+    // Reserves wait until the third kiosk is known to understand them.
+    const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
+    expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
+    await start(PROGRAMS, [3]);
+    await expect.poll(() => site.ask(1, keep), POLL).toMatchObject({ ok: true });
+    await expect.poll(async () => (await status(1)).reserves?.length, POLL).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {

@@ -101,6 +101,8 @@ describe('the list of kiosks', () => {
       hindrance: null,
       early: false,
       warnings: [],
+      reserves: [],
+      reserve: null,
       ...rest,
     });
   }

@@ -15,7 +15,7 @@ import { RUNTIME } from './runtime';
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
-export interface ViewSources {
+export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve'> {
   readonly replica: ReplicaView;
   readonly site: SiteFile;
   readonly locality: Locality;
@@ -76,6 +76,8 @@ export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
     certificate: sources.certificate,
     problem: problem === null ? null : englishOf(problem),
     warnings: sources.warnings,
+    reserves: sources.reserves,
+    reserve: sources.reserve,
   };
 }
 

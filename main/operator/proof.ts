@@ -122,14 +122,19 @@ export class Proof {
 
   private add(result: CommandResult): void {
     if (!result.ok || result.duplicate) return;
-    if (result.op === 'buy') {
+    const isReport = result.op === 'settle' || result.op === 'import';
+    for (const { total } of isReport ? result.sales : result.op === 'buy' ? [result] : []) {
       this.sales += 1;
-      this.taken += result.total;
+      this.taken += total;
     }
-    if (result.op === 'void' || (result.op === 'cancel' && result.sale !== null)) {
-      this.returned += result.items.reduce((sum, { n }) => sum + n, 0);
-      this.givenBack += result.op === 'void' ? result.total : (this.tickets.sale(result.sale ?? '')?.total ?? 0);
-    }
+    if (result.op === 'void') this.takeBack(result);
+    if (result.op === 'cancel' && result.sale !== null) this.takeBack(this.tickets.sale(result.sale)!);
+    if (isReport) for (const note of result.notes) if (note.kind === 'replaced') this.takeBack(this.tickets.sale(note.other)!);
+  }
+
+  private takeBack({ items, total }: { readonly items: readonly { readonly tickets: readonly number[] }[]; readonly total: number }): void {
+    this.returned += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
+    this.givenBack += total;
   }
 
   private finding(entry: unknown, what: string): Finding {

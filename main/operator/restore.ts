@@ -97,22 +97,22 @@ export async function runRestore(args: readonly string[], output: Output): Promi
   const open = unanswered(proved!, soldUpTo, values['nothing-since'] === true);
   if (open !== null) return fail(NOT_RESTORED, open);
 
-  const heldBack = [...soldUpTo].filter(([, upTo]) => upTo > 0).map(([event, upTo]) => ({ event, upTo }));
+  const seen = [...soldUpTo].map(([event, upTo]) => ({ event, upTo }));
   const again = await openSource(fromCaller(backup), code?.value ?? null);
   if (typeof again === 'string') return fail(NOT_RESTORED, again);
   const { id, name, host, port, priority } = spec;
   try {
-    const { generation, slots } = await write({
+    const { generation, slots, outOfSale } = await write({
       data,
       uid: site.uid,
       self: { kiosk: id, name, host, port, priority },
       entries: again.entries as AsyncIterable<AppliedEntry>,
-      heldBack,
+      seen,
     });
     const others = site.kiosks.filter((other) => other.id !== id).map((other) => other.id);
     output.out(
       `restored ${data}: everything that was sold up to slot ${slots - 1}. Generation ${generation} of the site begins with slot ${slots}\n` +
-        heldBack.map(({ event, upTo }) => `free numbers up to ${upTo} of ${event} are no longer for sale\n`).join('') +
+        outOfSale +
         `next: start kiosk ${id}; then each of kiosks ${others.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each\n`,
     );
     return RESTORED;
@@ -140,11 +140,12 @@ interface Restoration {
   readonly self: Omit<Member, 'incarnation'>;
   /** Already verified. */
   readonly entries: AsyncIterable<AppliedEntry>;
-  readonly heldBack: NonNullable<Recovery['heldBack']>;
+  /** The operator's numbers. */
+  readonly seen: NonNullable<Recovery['heldBack']>;
 }
 
 /** Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member. */
-async function write({ data, uid, self, entries, heldBack }: Restoration): Promise<{ generation: number; slots: number }> {
+async function write({ data, uid, self, entries, seen }: Restoration): Promise<{ generation: number; slots: number; outOfSale: string }> {
   // If this is interrupted, the folder must not be used to found a new site. `rejoin` makes sure of that.
   const store = await Store.open({ folder: data, witnesses: witnessFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
@@ -164,6 +165,11 @@ async function write({ data, uid, self, entries, heldBack }: Restoration): Promi
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
+    const heldBack = tickets.programme.heldBack(seen);
+    const lines = heldBack.map(({ event, upTo }) => {
+      const more = (tickets.programme.get(event)!.spec.keep ?? 0) * tickets.memberships.at(-1)!.members.length;
+      return `free numbers up to ${upTo} of ${event} are no longer for sale${more === 0 ? '' : `, nor the next ${more}, which may be in reserves`}\n`;
+    });
     const value: Recovery = {
       kind: 'recovery',
       generation,
@@ -177,7 +183,7 @@ async function write({ data, uid, self, entries, heldBack }: Restoration): Promi
     await store.saveSnapshot(tickets.snapshot());
     // The journal begins above the snapshot. This kiosk's next ballot must be higher than all before.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    return { generation, slots: slot };
+    return { generation, slots: slot, outOfSale: lines.join('') };
   } finally {
     await store.close();
   }

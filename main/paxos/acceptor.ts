@@ -85,11 +85,16 @@ export class Acceptor {
   onHold(from: Identity, message: Extract<Message, { t: 'hold' }>): void {
     const { core } = this;
     if (core.log.chosen < message.slot) return;
-    if (core.chosenHeld < message.slot) {
-      core.chosenHeld = core.log.chosen;
-      core.write({ t: 'chosen', slot: core.log.chosen });
-    }
+    this.saveChosen(message.slot);
     core.out.sendAfterWrites(from.kiosk, { t: 'held', ballot: message.ballot, slot: message.slot });
+  }
+
+  /** Writes the chosen mark, unless the journal already has one at this slot or above. */
+  saveChosen(slot: number): void {
+    const { core } = this;
+    if (core.chosenHeld >= slot) return;
+    core.chosenHeld = core.log.chosen;
+    core.write({ t: 'chosen', slot: core.log.chosen });
   }
 
   private reject(from: Identity, ballot: Ballot): void {

@@ -57,7 +57,8 @@ export function planChange(
       if (pending) return settled('change_pending');
       if (members.length === 1) return settled('not_allowed');
       const staying = members.filter((other) => other !== member);
-      return historyIsKept(core, election, staying) ? configuration(command, staying) : null;
+      if (!historyIsKept(core, election, staying)) return null;
+      return core.config.recallsFirst?.(command) ? settled('lent') : configuration(command, staying);
     }
     case 'readmit': {
       if (member === undefined) return settled('unknown_kiosk');

@@ -95,6 +95,7 @@ export class Founding {
   /** The list of founders, once all of them are linked. */
   private propose(): FoundingValue | null {
     const members: Member[] = [];
+    let version = this.core.config.foundingVersion ?? 1;
     for (const kiosk of [...this.core.config.founders].sort((a, b) => a - b)) {
       if (kiosk === this.core.config.self.kiosk) members.push(this.core.config.self);
       else {
@@ -103,10 +104,11 @@ export class Founding {
         if (neighbour === undefined || neighbour.status === null || neighbour.status.chosen > 0) return null;
         const { incarnation, name, host, port, priority } = neighbour.peer;
         members.push({ kiosk, incarnation, name, host, port, priority });
+        version = Math.min(version, neighbour.peer.supports);
       }
     }
     const { uid, locality, events } = this.core.config;
-    return { kind: 'founding', uid, locality, members, events: [...events] };
+    return { kind: 'founding', uid, locality, members, events: [...events], ...(version > 1 ? { version } : {}) };
   }
 
   private conclude(signed: FoundingValue): void {

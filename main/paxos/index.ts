@@ -16,4 +16,4 @@ export type { LogStart } from './log';
 export { Pace } from './pace';
 export { Replica } from './replica';
 export { RULES, type Rules } from './rules';
-export { TICK_MS } from './timing';
+export { CLOCK_OFF_MS, TICK_MS } from './timing';

@@ -1,3 +1,4 @@
+import type { ChangeCommand } from '../../shared/commands/change';
 import type { JournalRecord } from '../../shared/journal';
 import type { Said } from '../../shared/said';
 import type { FoundingWait } from '../../shared/service';
@@ -44,6 +45,8 @@ export interface ReplicaConfig {
   /** The version of commands that this kiosk supports, and the one that the log is at. */
   readonly supports: number;
   readonly logVersion: () => number;
+  /** The version of commands with which a new site begins, if all founders support it; by default the first. */
+  readonly foundingVersion?: number;
   /** Slots below the newest snapshot that stay in memory, for kiosks that are a little behind. */
   readonly keptSlots: number;
   /** Most bytes of entries in one message. */
@@ -60,6 +63,8 @@ export interface ReplicaConfig {
   readonly deadline: () => number | null;
   /** Whether the application already has an answer to this command. */
   readonly isAnswered: (command: Command) => boolean;
+  /** Whether the application needs something back from a kiosk before this command removes it; by default never. */
+  readonly recallsFirst?: (removal: ChangeCommand) => boolean;
   /** The request that this command cancels; null for none. Such a command is durable from the start and survives a restart. */
   readonly cancels: (command: Command) => RequestId | null;
 }
@@ -91,6 +96,8 @@ export type Input =
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot }
   /** The snapshot of `Ready.install` is durable and has replaced the application. */
   | { readonly type: 'installed'; readonly start: LogStart }
+  /** Write the chosen mark now, not with the next vote: a restart without peers is to apply the log this far. */
+  | { readonly type: 'save-chosen' }
   /** This kiosk's archive is complete from this slot on. */
   | { readonly type: 'history'; readonly firstSlot: Slot }
   /** The operator recovers the site: begin a new generation with this kiosk alone. `at`: ms since 1970. */

@@ -107,6 +107,11 @@ export class Replica {
     return this.core.pending.get(id) ?? null;
   }
 
+  /** Whether this command is sent to the leader until it is applied. */
+  isSending(id: RequestId): boolean {
+    return this.routing.isSending(id);
+  }
+
   /** Time until the next tick; longer while nobody uses the site. */
   get tickMs(): Millis {
     return this.election.quiet ? QUIET_TICK_MS : TICK_MS;
@@ -181,6 +186,9 @@ export class Replica {
         return;
       case 'installed':
         this.onInstalled(input.start);
+        return;
+      case 'save-chosen':
+        this.acceptor.saveChosen(this.core.log.chosen);
         return;
       case 'history':
         this.core.firstSlot = input.firstSlot;

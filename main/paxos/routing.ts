@@ -79,6 +79,10 @@ export class Routing {
     this.fresh.push(waiting);
   }
 
+  isSending(id: RequestId): boolean {
+    return this.commands.has(id);
+  }
+
   withdraw(id: RequestId): void {
     this.commands.delete(id);
     this.work.forget(id);

@@ -6,6 +6,7 @@ import type { RequestId } from '../../shared/commands/fields';
 import type { HoldCommand, HoldResult } from '../../shared/commands/hold';
 import type { PaymentResult } from '../../shared/commands/payment';
 import type { VoidCommand, VoidResult } from '../../shared/commands/void';
+import type { Numbers, ReserveSale } from '../../shared/reserves';
 import type { Command } from '../../shared/values';
 import { demand } from './violation';
 
@@ -125,6 +126,24 @@ export class Books {
     this.pay(shift, cash);
   }
 
+  /**
+   * A sale from a reserve enters the books, whatever has become of its event, its quota and its shift.
+   * @param requestId null if that belongs to something else
+   */
+  reported({ sale, items, payment, marks, ...made }: ReserveSale, requestId: RequestId | null): void {
+    const shift = this.drawers.get(made.shift ?? 0)?.owner === `${made.kiosk} ${made.clerk}` ? made.shift : null;
+    const tickets = ticketNames(items);
+    const cash = payment.kind === 'card' ? 0 : payment.given - payment.change;
+    this.sales.set(sale, { tickets, shift, cash, returned: new Set() });
+    if (requestId !== null) this.byRequest.set(requestId, sale);
+    for (const [place, claims] of marks.claims.entries()) if (claims > 0) this.claims.set(`${sale} ${tickets[place]}`, claims);
+    for (const item of items) {
+      const kind = `${item.event} ${item.category}`;
+      this.taken.set(kind, (this.taken.get(kind) ?? 0) + item.tickets.length);
+    }
+    this.pay(shift ?? undefined, cash);
+  }
+
   /** A hold gives up to as many tickets as it has. */
   private soldFrom(id: string | undefined, { sale, items }: BuyResult): void {
     if (id === undefined) return;
@@ -200,7 +219,8 @@ export class Books {
     if (this.now < (end ?? Number.POSITIVE_INFINITY) && this.endedEvents.delete(event)) this.closedEvents.delete(event);
   }
 
-  private cancelled(target: RequestId, result: CommandResult): void {
+  /** Checks the result of cancelling a request. */
+  cancelled(target: RequestId, result: CommandResult): void {
     const id = this.byRequest.get(target);
     const sale = id === undefined ? undefined : this.sales.get(id);
     const claimed = sale?.tickets.some((ticket) => this.claims.has(`${id} ${ticket}`)) === true;
@@ -287,7 +307,11 @@ export class Books {
       demand(!this.cancelledEvents.has(event), 'cancelled event', `ticket ${page} admits somebody, but its event was cancelled`);
       const mayReturn = before === 'outside' && this.reentry.get(event) === true;
       demand(gate === event, 'gate', `a gate for ${gate} lets in ticket ${page}`);
-      demand(isGood(this.sales.get(id), ticket), 'admitted once', `ticket ${page} admits somebody, but is not valid`);
+      demand(
+        'unreported' in result ? !this.sales.has(id) : isGood(this.sales.get(id), ticket),
+        'admitted once',
+        `ticket ${page} admits somebody, but is not valid`,
+      );
       demand(before === undefined || mayReturn, 'admitted once', `ticket ${page} admits a second person`);
       this.used.set(page, mayReturn ? 'inside again' : 'inside');
     } else {
@@ -330,6 +354,6 @@ function isGood(sale: SoldSale | undefined, ticket: string): boolean {
 }
 
 /** Each is "event number". */
-function ticketNames(items: readonly SoldItem[]): readonly string[] {
+export function ticketNames(items: readonly Numbers[]): readonly string[] {
   return items.flatMap(({ event, tickets }) => tickets.map((number) => `${event} ${number}`));
 }

@@ -10,6 +10,7 @@ import { type Command, commandsOf, type Member } from '../../shared/values';
 import type { Committed } from '../paxos';
 import { Books } from './books';
 import type { SimulatedKiosk } from './kiosk';
+import { ReserveChecker } from './reserveChecker';
 import { demand, Violation } from './violation';
 
 interface Chosen {
@@ -44,6 +45,7 @@ export class Checker {
   private readonly heldAsChosen = new Map<string, number>();
   private version = 1;
   private readonly books = new Books();
+  readonly reserves = new ReserveChecker(this.owners, this.books);
   /** For each ballot, the slots in which its leader proposed a membership change; and every such proposal by anyone. */
   private readonly changes = new Map<string, Set<number>>();
   private readonly proposedBefore = new Set<string>();
@@ -115,6 +117,7 @@ export class Checker {
       this.chosen.push({ value, hash });
       this.learn(entry);
       this.checkEffects(entry, results);
+      if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
       return;
     }
     demand(known.value === value, 'one value per slot', `slot ${slot} was ${known.value}, and kiosk ${kiosk.id} applies ${value}`);
@@ -122,6 +125,7 @@ export class Checker {
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
+    this.reserves.onSend(kiosk, message);
     switch (message.t) {
       case 'promise':
       case 'prepare':
@@ -214,6 +218,8 @@ export class Checker {
 
   /** A client got the final answer to its request. */
   onAnswer(command: Command, result: CommandResult): void {
+    // Such a request may have two sales, and so two answers.
+    if (this.reserves.requests.has(command.requestId)) return;
     const effect = this.effects.get(command.requestId);
     demand(effect !== undefined, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
     const { duplicate: _repeat, ...told } = result;
@@ -360,6 +366,8 @@ export class Checker {
     for (const [index, command] of commandsOf(value).entries()) {
       const result = results[index]!;
       if (result.duplicate) continue;
+      this.reserves.enter(command, result);
+      if (command.op === 'lend' || command.op === 'settle' || (!result.ok && result.reason === 'lent')) continue;
       demand(
         !this.effects.has(command.requestId),
         'exactly once',
@@ -409,6 +417,8 @@ export class Checker {
 
   private requestOf(sale: string): string {
     for (const [id, { result }] of this.effects) if (result.ok && result.op === 'buy' && result.sale === sale) return id;
+    const reported = this.reserves.reported.get(sale);
+    if (reported !== undefined) return reported.requestId;
     throw new Violation(`no ghosts: sale ${sale} is undone, but no request made it`);
   }
 }

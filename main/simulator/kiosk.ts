@@ -1,7 +1,9 @@
+import type { CommandResult } from '../../shared/answers';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { type JournalRecord, journalRecordSchema } from '../../shared/journal';
 import type { Message } from '../../shared/messages';
+import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
 import { englishOf } from '../../shared/said';
 import type { Snapshot } from '../../shared/snapshot';
 import type { Command, Member } from '../../shared/values';
@@ -28,6 +30,10 @@ export interface Variant {
   readonly spoil?: (tickets: Tickets) => void;
   /** Reports failed writes as durable. */
   readonly ignoresDiskErrors?: boolean;
+  /** Changes what a restart reads from the ledger. @param before the application when the last run ended */
+  readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
+  /** Trusts such a ledger, whatever is wrong with it. */
+  readonly trustsLedger?: (found: FoundLedger) => boolean;
 }
 
 export interface KioskPorts {
@@ -37,6 +43,8 @@ export interface KioskPorts {
   readonly send: (from: SimulatedKiosk, to: KioskId, message: Message) => void;
   readonly onApplied: (kiosk: SimulatedKiosk, entry: AppliedEntry) => void;
   readonly onDurable: (kiosk: SimulatedKiosk, records: readonly JournalRecord[]) => void;
+  /** The ledger has answered a command. */
+  readonly onAnswered: (kiosk: SimulatedKiosk, command: Command, result: CommandResult) => void;
   readonly onRead: (kiosk: SimulatedKiosk, id: string) => void;
   readonly onStopped: (kiosk: SimulatedKiosk) => void;
   /** Its disk failed, and it ended. */
@@ -66,7 +74,9 @@ export const CRASH_POINTS = [
   'saved',
   'dropped',
 ] as const;
-export type CrashPoint = (typeof CRASH_POINTS)[number];
+/** The same for the ledger. Only runs with reserves reach these. */
+export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'answered'] as const;
+export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[number];
 
 /** What survives a crash. */
 interface Disk {
@@ -77,9 +87,12 @@ interface Disk {
   firstSlot: Slot;
   /** Number of records ever written. */
   written: number;
+  ledger: readonly LedgerRecord[];
+  /** False if the folder was copied to another machine. */
+  original: boolean;
 }
 
-const EMPTY: Omit<Disk, 'records'> = { promised: ZERO_BALLOT, snapshot: null, firstSlot: 1, written: 0 };
+const EMPTY: Omit<Disk, 'records'> = { promised: ZERO_BALLOT, snapshot: null, firstSlot: 1, written: 0, ledger: [], original: true };
 
 /** How often a kiosk with missing history tries to fetch it. */
 const HISTORY_MS = { min: 100, max: 2_000 };
@@ -91,6 +104,10 @@ export class SimulatedKiosk {
   disk: Disk = { ...EMPTY, records: [] };
   /** Number of journal records as noted outside the data folder (`witness.ts`). */
   private witnessed = 0;
+  /** The same for the ledger, but durable; null without a counter. */
+  private counted: number | null = null;
+  /** The last ledger of each of its incarnations, as an operator may find it. */
+  readonly ledgers = new Map<string, readonly LedgerRecord[]>();
   member: Member;
   /** Why it stopped by itself: its disk lost data, or its program is too old for the log. */
   stopped: string | null = null;
@@ -101,6 +118,7 @@ export class SimulatedKiosk {
   private mayFound = true;
   /** The records being appended. */
   private appending: readonly JournalRecord[] = [];
+  private recording: readonly LedgerRecord[] = [];
   /** The next write will fail. */
   private failing = false;
   private life = 0;
@@ -179,6 +197,8 @@ export class SimulatedKiosk {
   start(): void {
     this.life += 1;
     const { disk, variant } = this;
+    this.counted = disk.ledger.length;
+    disk.original = true;
     this.engine = new Engine(
       {
         ...this.config,
@@ -197,6 +217,7 @@ export class SimulatedKiosk {
         snapshot: disk.snapshot,
         promised: variant.restoredPromise?.(disk.promised) ?? disk.promised,
         records: variant.restored?.(disk.records) ?? [...disk.records],
+        ledger: variant.restoredLedger?.(disk.ledger, this.application) ?? disk.ledger,
       },
       this.rules,
     );
@@ -209,6 +230,7 @@ export class SimulatedKiosk {
   /** Power cut: any part of the current write may have reached the disk, and nothing that waited. */
   crash(): void {
     this.store(this.appending.slice(0, this.random.int(0, this.appending.length)));
+    if (this.recording.length > 0) this.storeInLedger(this.recording.slice(0, this.random.int(0, this.recording.length)));
     this.application = this.tickets;
     this.engine = null;
     this.life += 1;
@@ -221,6 +243,7 @@ export class SimulatedKiosk {
   wipe(incarnation: string, known: boolean): void {
     this.disk = { ...EMPTY, records: [] };
     this.witnessed = 0;
+    this.counted = null;
     this.member = { ...this.member, incarnation };
     this.mayFound = !known;
     this.stopped = null;
@@ -241,8 +264,21 @@ export class SimulatedKiosk {
     };
   }
 
+  /** Its folder is on another machine now, which has no counter. */
+  moveFolder(): void {
+    this.disk.original = false;
+    this.counted = null;
+  }
+
+  /** The records of the ledger that are durable and counted. */
+  get recorded(): readonly LedgerRecord[] {
+    return this.disk.ledger.slice(0, this.counted ?? 0);
+  }
+
   /** The disk is older than what was written to it. Its data are set aside, and the kiosk joins as a new one. */
   get isBehind(): boolean {
+    const found = { records: this.disk.ledger, counted: this.counted, original: this.disk.original };
+    if (ledgerFault(found) !== null && this.variant.trustsLedger?.(found) !== true) return true;
     return this.disk.written < this.witnessed && this.variant.trustsCopies !== true;
   }
 
@@ -273,13 +309,19 @@ export class SimulatedKiosk {
 
   /** The final answer from the state applied here. */
   answer(command: Command) {
-    return this.tickets.answer(command);
+    return (this.engine ?? this.tickets).answer(command);
   }
 
   private carryOut(effect: Effect): void {
     switch (effect.type) {
       case 'append':
         this.append(effect);
+        return;
+      case 'record':
+        this.record(effect.records);
+        return;
+      case 'answered':
+        this.ports.onAnswered(this, effect.command, effect.result);
         return;
       case 'save':
         this.save(effect.snapshot);
@@ -330,6 +372,26 @@ export class SimulatedKiosk {
       }
       this.input({ type: 'appended' });
     });
+  }
+
+  private record(records: readonly LedgerRecord[]): void {
+    this.recording = records;
+    this.later(this.ports.syncMs(this), () => {
+      if (this.writeFails()) return;
+      this.storeInLedger(records);
+      if (this.ports.crashPoint(this, 'in ledger')) return;
+      this.later(this.ports.syncMs(this), () => {
+        if (this.writeFails()) return;
+        this.counted = this.disk.ledger.length;
+        if (!this.ports.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
+      });
+    });
+  }
+
+  private storeInLedger(records: readonly LedgerRecord[]): void {
+    this.recording = [];
+    this.disk.ledger = [...this.disk.ledger, ...records.map((record) => ledgerRecordSchema.parse(JSON.parse(JSON.stringify(record))))];
+    this.ledgers.set(this.member.incarnation, this.disk.ledger);
   }
 
   private save(snapshot: Snapshot): void {

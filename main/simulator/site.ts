@@ -1,4 +1,5 @@
 import type { CommandResult } from '../../shared/answers';
+import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { KioskId } from '../../shared/ballot';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyCommand } from '../../shared/commands/buy';
@@ -8,11 +9,13 @@ import type { ClerkCommand } from '../../shared/commands/clerk';
 import type { ConfirmCommand } from '../../shared/commands/confirm';
 import type { EventCommand } from '../../shared/commands/event';
 import type { HoldCommand } from '../../shared/commands/hold';
+import type { ImportCommand } from '../../shared/commands/import';
 import type { PaymentCommand } from '../../shared/commands/payment';
 import type { PrintCommand } from '../../shared/commands/print';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { VoidCommand } from '../../shared/commands/void';
-import { ALPHA, PAGE_BYTES } from '../../shared/constants';
+import type { WriteOffCommand } from '../../shared/commands/writeOff';
+import { ALPHA, PAGE_BYTES, RESERVES_VERSION } from '../../shared/constants';
 import { type Message, messageSchema } from '../../shared/messages';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { Command, Member } from '../../shared/values';
@@ -20,7 +23,7 @@ import { ENGINE_RULES, type EngineConfig, type EngineRules, TICK_MS } from '../e
 import type { Peer } from '../paxos';
 import { Checker } from './checker';
 import { CALM, type Faults } from './faults';
-import { CRASH_POINTS, type CrashPoint, SimulatedKiosk, type Variant } from './kiosk';
+import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, SimulatedKiosk, type Variant } from './kiosk';
 import { Random } from './random';
 import { Schedule } from './schedule';
 import { describeMessage } from './trace';
@@ -33,7 +36,7 @@ const SILENCE_MS = { min: 2_000, max: 3_000 };
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
 /** Crash points that are rarely reached. The others are used less often in proportion. */
-const SELDOM: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped']);
+const SELDOM: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
 const RARE = 0.02;
 const DOWN_MS = { min: 50, max: 2_000 };
 /** Messages kept for `echo`. */
@@ -46,6 +49,8 @@ export interface SiteOptions {
   readonly founders: number;
   readonly kiosks?: number;
   readonly capacity?: number;
+  /** Tickets that the site file tells each kiosk to keep in reserve. Then all kiosks understand reserves. */
+  readonly keep?: number;
   readonly faults?: Faults;
   /** Slots between two snapshots, and slots kept in memory below a snapshot. */
   readonly snapshotEvery?: number;
@@ -86,6 +91,8 @@ export type CommandContents =
   | Pick<EventCommand, 'op' | 'action'>
   | Pick<ClerkCommand, 'op' | 'action'>
   | Pick<ShiftCommand, 'op' | 'action'>
+  | Pick<ImportCommand, 'op' | 'sale'>
+  | Pick<WriteOffCommand, 'op' | 'reserve' | 'soldUpTo'>
   | Pick<HoldCommand, 'op' | 'action'>;
 
 /** A simulated site: kiosks, network and clients, all driven by one seed. */
@@ -94,11 +101,15 @@ export class Site {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
+  /** The kiosks whose certificates the site file revokes. */
+  readonly revoked = new Set<KioskId>();
+  /** Called after a kiosk has applied an entry. */
+  onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
   faults: Faults;
   steps = 0;
   /** How often each crash point was reached, and how often it crashed the kiosk. */
   readonly crashPoints = new Map<CrashPoint, { passed: number; crashed: number }>(
-    CRASH_POINTS.map((name) => [name, { passed: 0, crashed: 0 }]),
+    [...CRASH_POINTS, ...LEDGER_CRASH_POINTS].map((name) => [name, { passed: 0, crashed: 0 }]),
   );
   private readonly schedule = new Schedule();
   /** Directed pairs of kiosks whose messages are dropped. */
@@ -381,7 +392,9 @@ export class Site {
     this.trace(`${String(Math.round(this.now)).padStart(7)} ${kiosk === 0 ? ' ' : kiosk}  ${text}`);
   }
 
-  private ask(kiosk: KioskId, command: Command): Asked {
+  private ask(kiosk: KioskId, given: Command): Asked {
+    const command = this.options.keep !== undefined && (given.op === 'buy' || given.op === 'admit') ? { secret: 1, ...given } : given;
+    if (command.op === 'confirm' && command.missing !== undefined) this.checker.reserves.missing.add(command.sale);
     const asked: Asked = { command, result: null };
     this.say(
       kiosk,
@@ -412,19 +425,23 @@ export class Site {
 
   private make(id: KioskId): SimulatedKiosk {
     const { options } = this;
+    const { keep } = options;
     const capacity = options.odd?.kiosk === id ? options.odd.capacity : (options.capacity ?? 1_000);
     const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayFound' | 'application'> = {
       uid: 'uid00000',
       // Its cash is rounded.
       locality: { ...LOCALITY, currency: 'CHF' },
-      supports: options.supports?.get(id) ?? 1,
+      supports: options.supports?.get(id) ?? (keep === undefined ? 1 : RESERVES_VERSION),
+      certificate: () => String(id),
+      isRevoked: (certificate) => this.revoked.has(Number(certificate)),
+      maySellAlone: () => true,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
       batchesInFlight: options.batchesInFlight ?? ALPHA,
       snapshotSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
       snapshotCommands: Number.POSITIVE_INFINITY,
       founders: Array.from({ length: options.founders }, (_, index) => index + 1),
-      events: [{ id: 'demo', name: 'Demo', capacity, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
+      events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
     const member = { ...memberOf(id), priority: options.priorities?.get(id) ?? 0 };
     return new SimulatedKiosk(id, member, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this.random, {
@@ -434,10 +451,20 @@ export class Site {
       send: (from, to, message) => this.send(from, to, message),
       onApplied: (kiosk, entry) => {
         this.checker.onApplied(kiosk, entry);
-        this.say(kiosk.id, `applies ${entry.slot}: ${entry.value.kind}`);
+        this.onApplied(kiosk.id, entry);
+        this.say(
+          kiosk.id,
+          `applies ${entry.slot}: ${entry.value.kind} ${entry.results.map((result) => (result.ok ? result.op : result.reason)).join(' ')}`,
+        );
       },
       onSettled: (kiosk) => this.answer(kiosk),
       onDurable: (kiosk, records) => this.checker.onDurable(kiosk, records),
+      onAnswered: (kiosk, command, result) => {
+        this.say(kiosk.id, `answers ${command.requestId} from its ledger: ${JSON.stringify(result)}`);
+        this.checker.reserves.onAnswered(kiosk, command, result);
+        for (const asked of this.asked.get(kiosk.id) ?? [])
+          if (asked.command === command && this.asked.get(kiosk.id)!.delete(asked)) asked.result = result;
+      },
       onRead: (kiosk, readId) => {
         const read = this.reads.get(readId);
         if (read === undefined || read.kiosk !== kiosk.id) return;

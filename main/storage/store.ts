@@ -457,7 +457,7 @@ async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayFoun
 }
 
 function handsOutNumbers(record: JournalRecord): boolean {
-  return (record.t === 'accept' || record.t === 'learn') && commandsOf(record.value).some(({ op }) => op === 'buy');
+  return (record.t === 'accept' || record.t === 'learn') && commandsOf(record.value).some(({ op }) => op === 'buy' || op === 'lend');
 }
 
 interface Marker {

@@ -3,7 +3,7 @@ import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 
 /** A ticket: the row of its sale, and its index in the sale, from 0. */
-interface Key {
+export interface Key {
   readonly sale: number;
   readonly place: number;
 }
@@ -33,15 +33,23 @@ export class Admissions {
   }
 
   /** Admits somebody who has not been inside, or has left. */
-  add(key: Key, { slot, at, kiosk, clerk }: Admission): void {
+  add(key: Key, admission: Admission): void {
     const before = this.find(key);
     if (before !== null) this.rows.set(before.row, STATE_AT, PAST);
-    const writer = this.writer
-      .begin()
-      .u32(key.sale)
-      .u8(key.place)
-      .u8(IN)
-      .u8(Number(before !== null));
+    this.write(key, { standing: 'in', again: before !== null, admission });
+  }
+
+  /** Gives a ticket another key. Does nothing if nobody was admitted with it. */
+  move(from: Key, to: Key): void {
+    const last = this.find(from);
+    if (last === null) return;
+    this.rows.set(last.row, STATE_AT, PAST);
+    this.write(to, last);
+  }
+
+  private write(key: Key, { standing, again, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
+    const state = standing === 'in' ? IN : OUT;
+    const writer = this.writer.begin().u32(key.sale).u8(key.place).u8(state).u8(Number(again));
     const row = writer.whole(slot).whole(at).u8(kiosk).text(clerk).addTo(this.rows);
     const { view, at: start } = this.rows.read(row);
     this.index.addBytes(view, start, KEY_BYTES, row);

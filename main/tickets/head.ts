@@ -1,6 +1,8 @@
 import type { Slot } from '../../shared/ballot';
 import type { Clerk } from '../../shared/clerks';
 import { InvariantError, invariant } from '../../shared/invariant';
+import type { ReservesState } from '../../shared/reserves';
+import type { SumsByKind } from '../../shared/shifts';
 import { describeIssue, type Locality } from '../../shared/site';
 import {
   type MembershipEntry,
@@ -13,7 +15,7 @@ import {
 } from '../../shared/snapshot';
 import type { PoolState } from './pool';
 
-/** Version of the commands at the founding of a site. */
+/** Version of the commands, unless the log says otherwise. */
 export const FIRST_VERSION = 1;
 /** Version of the snapshot's format. */
 const SNAPSHOT_VERSION = 1;
@@ -33,6 +35,9 @@ export interface Head {
   readonly openShifts: readonly OpenShift[];
   /** Number of the newest shift. */
   readonly lastShift: number;
+  /** Both are absent until a site uses reserves. */
+  readonly reserves?: ReservesState | undefined;
+  readonly reportedSince?: readonly (readonly [shift: number, sums: SumsByKind])[] | undefined;
   /** Number of the oldest row in each table. */
   readonly firstRows: Readonly<Record<TableKind, number>>;
 }

@@ -38,7 +38,7 @@ it('sells the same numbers as a plain list of free ones, after any returns, chan
           ];
           capacity = n;
         } else if (kind === 'recover') {
-          pool.recover(n === 0 ? undefined : n);
+          pool.recover(n === 0 ? undefined : n, 3);
           if (n > 0) free = free.filter((number) => (downward ? number < n : number > n));
           downward = !downward;
         }

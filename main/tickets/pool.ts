@@ -5,6 +5,18 @@ import { type EventTimes, isOver, salesEndOf } from '../../shared/life';
 import type { CategorySpec, EventSpec } from '../../shared/site';
 import { Holds } from './holds';
 
+/** A reserve takes at most one in this many of the available tickets, so reserves shrink with the pool. */
+const SHARES = 8;
+
+/** A recall is over after this time. Its buyer may have been refused, and the kiosks need reserves for the next outage. */
+const RECALLED_MS = 60_000;
+
+/** How many tickets were left when the reserves were recalled, and the log's time. */
+interface Recall {
+  readonly left: number;
+  readonly at: number;
+}
+
 /** Consecutive numbers: the first one, and how many. */
 export type Range = readonly [first: number, count: number];
 
@@ -38,6 +50,10 @@ export interface PoolState {
   readonly downward?: true | undefined;
   /** Undefined for none. */
   readonly holds?: readonly Hold[] | undefined;
+  /** As in `Pool`; undefined for none. */
+  readonly lent?: number | undefined;
+  readonly recalled?: Recall | undefined;
+  readonly soldTwice?: readonly number[] | undefined;
 }
 
 /**
@@ -48,8 +64,13 @@ export class Pool {
   /** Free numbers as ascending ranges with gaps between them. */
   private free: Range[];
   private count: number;
-  /** How many numbers are held back: not for sale, because the lost part of the log may have sold them. */
-  private heldBack = 0;
+  /** How many numbers are held back: not for sale, because a lost kiosk or a lost part of the log may have sold them. */
+  heldBack = 0;
+  /** How many numbers are in open reserves. `Reserves` knows which. */
+  lent = 0;
+  private recalled: Recall | null = null;
+  /** Numbers that are on a second valid ticket, after a wrong write-off. The first refund of such a number frees nothing. */
+  private soldTwice: number[] = [];
   private downward = false;
   /** Number of sold tickets in each category that there ever was. */
   private taken: number[] = [];
@@ -71,14 +92,38 @@ export class Pool {
     return this.current;
   }
 
-  /** How many tickets anybody can buy. */
+  /** How many tickets anybody can buy, those in reserves included. */
   get left(): number {
+    return this.available + this.lent;
+  }
+
+  /** How many tickets anybody can buy without a recall. */
+  get available(): number {
     return Math.max(0, this.count - this.holds.tickets);
   }
 
-  /** How many tickets can be bought with this hold. After a recovery there may be fewer than are held. */
-  leftWith({ n }: Hold): number {
-    return Math.min(this.count, this.left + n);
+  /** How many tickets are available with this hold. After a recovery there may be fewer than are held. */
+  availableWith({ n }: Hold): number {
+    return Math.min(this.count, this.available + n);
+  }
+
+  /** How many numbers a kiosk would be lent now. @param returned how many it gives back first */
+  share(returned: number, now: number): number {
+    const { recalled } = this;
+    const isRecalled = recalled !== null && this.left <= recalled.left && now < recalled.at + RECALLED_MS;
+    if (!this.open || isRecalled) return 0;
+    return Math.min(this.spec.keep ?? 0, Math.floor((this.available + returned) / SHARES));
+  }
+
+  /** Lends nothing for a while, or until more tickets are left. Otherwise numbers would be lent again before the buyer gets them. */
+  recall(now: number): void {
+    this.recalled = { left: this.left, at: now };
+  }
+
+  /** Sets how many tickets each kiosk keeps. This ends a recall. */
+  keep(keep: number): void {
+    this.current = { ...this.current, keep };
+    this.recalled = null;
   }
 
   /** The categories that are on sale. */
@@ -102,6 +147,13 @@ export class Pool {
     const { capacity } = this.spec;
     const [first, count] = this.free.at(-1) ?? [capacity + 1, 0];
     return first + count > capacity ? first - 1 : capacity;
+  }
+
+  /** The last number that is sold or lent, in the order of selling; at least the first one. */
+  get lastTaken(): number {
+    if (!this.downward) return Math.max(1, this.highestSold);
+    const [first, count] = this.free[0] ?? [1, 0];
+    return Math.min(this.spec.capacity, first === 1 ? count + 1 : 1);
   }
 
   rename(name: string): void {
@@ -173,9 +225,9 @@ export class Pool {
     this.current = { ...this.current, reentry };
   }
 
-  /** The smallest possible capacity: sold numbers stay, and so do held tickets. */
+  /** The smallest possible capacity: sold and lent numbers stay, and so do held tickets. */
   get smallest(): number {
-    return Math.max(this.highestSold, this.spec.capacity - this.left);
+    return Math.max(this.highestSold, this.spec.capacity - this.available);
   }
 
   /** @throws InvariantError if a higher number is sold */
@@ -205,6 +257,55 @@ export class Pool {
    * @throws InvariantError if fewer than n are free: the caller has to check
    */
   take(n: number, categoryIndex: number): number[] {
+    const numbers = this.takeNext(n);
+    this.tally(categoryIndex, n);
+    return numbers;
+  }
+
+  /** Like `take`, for a reserve. */
+  lend(n: number): number[] {
+    this.recalled = null;
+    this.lent += n;
+    return this.takeNext(n);
+  }
+
+  /** Frees numbers that were in a reserve. */
+  release(numbers: readonly number[]): void {
+    for (const range of rangesOf(numbers)) this.add(range);
+  }
+
+  /** Takes a number that a kiosk sold after its reserve was written off. @returns false if it is not free */
+  takeIfFree(number: number): boolean {
+    const { capacity } = this.spec;
+    if (number > capacity) {
+      // The event has shrunk since. It grows again, but has no more to sell.
+      this.current = { ...this.current, capacity: number };
+      this.heldBack += number - capacity - 1;
+      return true;
+    }
+    const before = this.count;
+    this.remove(number, number);
+    return this.count < before;
+  }
+
+  noteSoldTwice(number: number): void {
+    this.soldTwice.push(number);
+  }
+
+  isSoldTwice(number: number): boolean {
+    return this.soldTwice.includes(number);
+  }
+
+  /** Index of a category, on sale or not. One that a recovery has lost is added as retired. */
+  ensureCategory(id: string, price: number): number {
+    const { categories } = this.spec;
+    const index = categories.findIndex((category) => category.id === id);
+    if (index !== -1) return index;
+    this.current = { ...this.current, categories: [...categories, { id, name: id, price, retired: true }] };
+    return categories.length;
+  }
+
+  private takeNext(n: number): number[] {
     invariant(Number.isSafeInteger(n) && n >= 1, `${n} tickets of ${this.spec.id} taken`);
     invariant(n <= this.count, `${n} tickets of ${this.spec.id} taken while ${this.count} are free`);
     const taken: Range[] = [];
@@ -216,45 +317,52 @@ export class Pool {
       taken.push([from, part]);
       missing -= part;
     }
-    this.tally(categoryIndex, n);
     return (this.downward ? taken.reverse() : taken).flatMap(numbersOf);
   }
 
   /** Returns the numbers of an undone sale. */
   giveBack(numbers: readonly number[], categoryIndex: number): void {
-    for (const number of numbers) this.add([number, 1]);
+    for (const number of numbers) {
+      if (this.isSoldTwice(number)) this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
+      else this.add([number, 1]);
+    }
     this.tally(categoryIndex, -numbers.length);
   }
 
   /**
    * After a recovery: others may have sold more than this log knows. From now on numbers are sold from the other end.
    * @param soldTo the last number that others may have sold, in selling order. All free numbers up to it are held back
+   * @param kiosks number of members. Each may have a reserve that this log does not know, so that many more numbers are held back
+   * @returns whether a number is among those that others may have sold
    */
-  recover(soldTo: number | undefined): void {
-    if (soldTo !== undefined) {
-      const before = this.count;
-      if (this.downward) this.remove(soldTo, this.spec.capacity);
-      else this.remove(1, soldTo);
-      this.heldBack += before - this.count;
-    }
-    this.downward = !this.downward;
+  recover(soldTo: number | undefined, kiosks: number): (number: number) => boolean {
+    const { downward, count: before } = this;
+    this.downward = !downward;
+    if (soldTo === undefined) return () => false;
+    const unknown = (this.spec.keep ?? 0) * kiosks;
+    const [first, last] = downward ? [soldTo - unknown, this.spec.capacity] : [1, soldTo + unknown];
+    this.remove(first, last);
+    this.heldBack += before - this.count;
+    return (number) => number >= first && number <= last;
   }
 
   view(): EventState {
-    const { heldBack } = this;
+    const { heldBack, lent } = this;
     return {
       ...this.spec,
       categories: this.spec.categories.flatMap((category, index) => {
         const left = this.leftOf(index);
         return category.retired ? [] : [left === null ? category : { ...category, left }];
       }),
-      sold: this.spec.capacity - this.count - heldBack,
+      sold: this.spec.capacity - this.count - heldBack - lent,
       remaining: this.left,
       open: this.open,
       ...(this.inside > 0 ? { inside: this.inside } : {}),
       ...(this.ended ? { ended: true } : {}),
+      ...(this.past === 'reopened' ? { reopened: true } : {}),
       ...(this.cancelled ? { cancelled: true } : {}),
       ...(this.holds.tickets > 0 ? { holds: this.holds.all } : {}),
+      ...(lent > 0 ? { lent } : {}),
       ...(heldBack > 0 ? { heldBack } : {}),
       ...(this.downward ? { downward: true } : {}),
     };
@@ -269,13 +377,16 @@ export class Pool {
       free: this.free,
       taken: this.spec.categories.map((_, index) => this.taken[index] ?? 0),
       ...(this.inside > 0 ? { inside: this.inside } : {}),
+      ...(this.lent > 0 ? { lent: this.lent } : {}),
+      ...(this.recalled === null ? {} : { recalled: this.recalled }),
+      ...(this.soldTwice.length > 0 ? { soldTwice: this.soldTwice } : {}),
       ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
       ...(this.downward ? { downward: true } : {}),
       ...(this.holds.tickets > 0 ? { holds: this.holds.all } : {}),
     };
   }
 
-  static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds }: PoolState): Pool {
+  static restore({ spec, open, past, cancelled, free, taken, inside = 0, heldBack = 0, downward, holds, ...reserves }: PoolState): Pool {
     const pool = new Pool(spec);
     pool.isOpen = open;
     pool.past = past;
@@ -287,10 +398,14 @@ export class Pool {
     pool.heldBack = heldBack;
     pool.downward = downward === true;
     pool.holds = new Holds(holds);
+    pool.lent = reserves.lent ?? 0;
+    pool.recalled = reserves.recalled ?? null;
+    pool.soldTwice = [...(reserves.soldTwice ?? [])];
     return pool;
   }
 
-  private tally(categoryIndex: number, n: number): void {
+  /** Counts sold tickets of a category. */
+  tally(categoryIndex: number, n: number): void {
     this.taken[categoryIndex] = (this.taken[categoryIndex] ?? 0) + n;
   }
 

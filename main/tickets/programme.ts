@@ -1,5 +1,6 @@
 import type { Hold } from '../../shared/commands/fields';
 import { byDate } from '../../shared/life';
+import type { HeldBack } from '../../shared/values';
 import type { Pool } from './pool';
 
 /** The events of the site, in the order they were added. None is ever removed, because old sales name them. */
@@ -39,6 +40,14 @@ export class Programme {
     this.pools.push(pool);
     this.byId.set(pool.spec.id, pool);
     this.retimed();
+  }
+
+  /** What a recovery holds back, from the operator's numbers. 0 means that no newer ticket was seen; but there may be newer reserves. */
+  heldBack(seen: HeldBack): HeldBack {
+    return seen.flatMap(({ event, upTo }) => {
+      const pool = this.get(event);
+      return upTo > 0 ? [{ event, upTo }] : pool?.spec.keep ? [{ event, upTo: pool.lastTaken }] : [];
+    });
   }
 
   /** Held tickets, and their event; null if the hold is over. */

@@ -325,6 +325,11 @@ class Model {
 
   private carryOut(command: Command, asked: string, name: string, now: number): string {
     switch (command.op) {
+      case 'lend':
+      case 'settle':
+      case 'import':
+      case 'write-off':
+        throw new Error('reserves have their model in main/simulator/reserveChecker.ts');
       case 'hold': {
         const { action } = command;
         if (action.kind === 'release') {
@@ -642,6 +647,10 @@ function linesText(lines: ModelSale['lines']): string {
 function outcomeOf(result: CommandResult): string {
   if (!result.ok) return result.reason;
   switch (result.op) {
+    case 'lend':
+    case 'settle':
+    case 'import':
+    case 'write-off':
     case 'change':
       return 'ok';
     case 'confirm':

@@ -33,13 +33,6 @@ export function notOnSale(op: Command['op'], { spec, open, ended, cancelled }: P
   return open ? null : refused(op, 'closed', say(ended ? 'sales_ended' : 'closed', spec.name));
 }
 
-/** Why n tickets of an event are too many; null if they are left. */
-export function tooFew(op: Command['op'], { spec }: Pool, left: number, n: number): Refused | null {
-  if (n <= left) return null;
-  if (left === 0) return { ...refused(op, 'sold_out', say('sold_out', spec.name)), remaining: 0 };
-  return { ...refused(op, 'not_enough', say('not_enough', spec.name, left, n)), remaining: left };
-}
-
 export function unknownHold(op: Command['op'], hold: string): Refused {
   return refused(op, 'unknown_hold', say('unknown_hold', hold));
 }

@@ -21,6 +21,7 @@ export function receiptsIn(byte: number): number {
 
 /**
  * Offsets of fields in a row: slot (8), index (2), kiosk (1), status and receipt claims (1), time (8), remaining (4), kind of payment
- * (1), cash given (4), shift (4), secret (4), request id, clerk, one byte of claims per ticket, lines.
+ * (1), cash given (4), shift (4), secret (4), request id, clerk, one byte of claims per ticket, lines. A sale from a
+ * reserve ends with its name.
  */
-export const ROW = { kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
+export const ROW = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;

@@ -5,6 +5,7 @@ import type { RequestId } from '../../shared/commands/fields';
 import { invariant } from '../../shared/invariant';
 import { PAYMENT_KINDS } from '../../shared/money';
 import type { Paid } from '../../shared/payment';
+import type { Marks, ReserveSale } from '../../shared/reserves';
 import type { SaleStatus, SaleView, TicketState } from '../../shared/service';
 import type { CategorySpec } from '../../shared/site';
 import { paidOf } from '../../shared/takings';
@@ -20,6 +21,11 @@ const CLAIMS_MAX = 63;
 /** Bits of a ticket's claims byte: the ticket was given back; it was printed. */
 const RETURNED = 64;
 const CONFIRMED = 128;
+/** Bit of a row's index: the sale is from a reserve, and has a name. */
+const NAMED = 0x8000;
+
+/** What print claims and confirmations need of the table of sales. */
+export type PaperTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
 
 /** One line of a sale: tickets of one category. */
 export interface SaleItem {
@@ -38,6 +44,8 @@ export interface NewSale {
   readonly slot: Slot;
   /** Index of its command in the batch, from 1. */
   readonly index: number;
+  /** The id of a sale from a reserve. Its slot and index are those of the command that reported it. */
+  readonly name?: string | undefined;
   readonly kiosk: KioskId;
   readonly clerk: string;
   /** The log's time, in ms since 1970. */
@@ -70,6 +78,9 @@ export interface Sale extends NewSale {
 /** All sales in log order, and the requests that were cancelled before they were sold. */
 export class Sales {
   private readonly index = new RequestIndex();
+  /** Rows of the sales from reserves: by name, and by request. There they hide the sale that they replaced. */
+  private readonly byName = new Map<string, number>();
+  private readonly namedByRequest = new Map<RequestId, number>();
   private readonly writer = new RowWriter();
   /** How many payments were corrected since this kiosk started. Reports count anew after each. */
   corrections = 0;
@@ -82,11 +93,39 @@ export class Sales {
     for (let row = rows.first; row < rows.count; row += 1) {
       const { view, at } = rows.read(row);
       this.index.addBytes(view, at + ROW.id + 1, view.getUint8(at + ROW.id), row);
+      if (view.getUint16(at + ROW.index) & NAMED) this.indexNamed(this.read(row));
     }
   }
 
   add(sale: NewSale): void {
     this.write(sale, 'live');
+  }
+
+  /** Adds a sale from a reserve, with what was printed of it. */
+  addReported(reported: NewSale, { claims, confirmed, receipts }: Marks): Sale {
+    this.write(reported, 'live');
+    const sale = this.read(this.count - 1);
+    this.indexNamed(sale);
+    for (const place of sale.claims.keys())
+      this.mark(sale, place, confirmed[place] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[place] ?? 0));
+    this.rows.set(sale.row, ROW.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
+    return this.read(sale.row);
+  }
+
+  /** A sale from a reserve as the log has it; null if it is not reported. */
+  reported(made: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
+    return this.find(this.nameFor(made));
+  }
+
+  /** The id of a sale from a reserve: the name on its tickets. If a restored disk used that name twice, the secret tells the two apart. */
+  nameFor({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
+    const holder = this.find(sale);
+    return holder === null || holder.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
+  }
+
+  private indexNamed(sale: Sale): void {
+    this.byName.set(saleId(sale), sale.row);
+    this.namedByRequest.set(sale.requestId, sale.row);
   }
 
   /** Makes sure that this request is refused from now on. */
@@ -98,12 +137,15 @@ export class Sales {
   }
 
   ofRequest(id: RequestId): Sale | null {
-    const row = this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
+    const row =
+      this.namedByRequest.get(id) ?? this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
     return row === null ? null : this.read(row);
   }
 
   /** Finds a sale by its id, by binary search: the rows are in log order. */
   find(id: string): Sale | null {
+    const named = this.byName.get(id);
+    if (named !== undefined) return this.read(named);
     const [, slotText, indexText] = /^([1-9]\d{0,15})\.([1-9]\d{0,15})$/.exec(id) ?? [];
     if (slotText === undefined || indexText === undefined) return null;
     const [slot, index] = [Number(slotText), Number(indexText)];
@@ -112,10 +154,10 @@ export class Sales {
     while (low <= high) {
       const middle = (low + high) >> 1;
       const reader = new RowReader(this.rows.read(middle));
-      const compared = reader.whole() - slot || reader.u16() - index;
+      const compared = reader.whole() - slot || (reader.u16() & ~NAMED) - index;
       if (compared === 0) {
         const sale = this.read(middle);
-        return sale.status === 'never' ? null : sale;
+        return sale.status === 'never' || sale.name !== undefined ? null : sale;
       }
       if (compared < 0) low = middle + 1;
       else high = middle - 1;
@@ -216,7 +258,8 @@ export class Sales {
   private write(sale: NewSale, status: Status): void {
     const numbers = sale.items.reduce((sum, { tickets }) => sum + tickets.length, 0);
     const { writer } = this;
-    writer.begin().whole(sale.slot).u16(sale.index).u8(sale.kiosk).u8(packStatus(status, 0)).whole(sale.at).u32(sale.remaining);
+    const index = sale.name === undefined ? sale.index : sale.index | NAMED;
+    writer.begin().whole(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).whole(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
       .u32(sale.payment.given)
@@ -228,13 +271,15 @@ export class Sales {
       writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
       for (const [first, count] of ranges) writer.u32(first).u16(count);
     }
+    if (sale.name !== undefined) writer.ascii(sale.name);
     this.index.add(sale.requestId, writer.addTo(this.rows));
   }
 
   private read(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.whole();
-    const index = reader.u16();
+    const flagged = reader.u16();
+    const index = flagged & ~NAMED;
     const kiosk = reader.u8();
     const state = reader.u8();
     const status = statusIn(state);
@@ -268,6 +313,7 @@ export class Sales {
       requestId,
       slot,
       index,
+      name: flagged & NAMED ? reader.ascii() : undefined,
       kiosk,
       clerk,
       at,
@@ -293,9 +339,9 @@ function categoryOf({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
 
-/** The id of a sale: slot and index, for example 2.1. */
-export function saleId({ slot, index }: NewSale): string {
-  return `${slot}.${index}`;
+/** The id of a sale: slot and index, for example 2.1, unless it has a name. */
+export function saleId({ name, slot, index }: NewSale): string {
+  return name ?? `${slot}.${index}`;
 }
 
 type Items = Pick<NewSale, 'items'>;

@@ -41,6 +41,8 @@ export class Shifts {
     open: readonly OpenShift[] = [],
     private last = 0,
     private readonly closed = new Rows(),
+    /** For each closed shift, its sales from a reserve that were reported since. */
+    readonly reportedSince = new Map<number, SumsByKind>(),
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
     for (let row = 0; row < closed.count; row += 1) this.rowOf.set(this.closedAt(row).shift, row);
@@ -95,15 +97,16 @@ export class Shifts {
     this.add(shift, side, what, 1);
   }
 
+  /** Counts a sale from a reserve. A closed shift keeps its report. */
+  countReported(shift: number, sale: Trade): void {
+    if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
+    else listBeside(this.reportedSince, shift, sale);
+  }
+
   /** A sale was cancelled before anybody had its tickets: an open shift no longer counts it. A closed one keeps its report. */
   uncount(shift: number, sale: Trade): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
-    // What the drawer has too much.
-    else
-      this.cancelledSince.set(
-        shift,
-        plus(this.cancelledSince.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1),
-      );
+    else listBeside(this.cancelledSince, shift, sale);
   }
 
   private add(shift: number, side: 'sold' | 'back', what: Trade, sign: 1 | -1): void {
@@ -151,8 +154,15 @@ export class Shifts {
 
   private closedAt(row: number): ShiftView {
     const kept = JSON.parse(new RowReader(this.closed.read(row)).text()) as KeptShift;
-    return { ...kept, closed: { ...kept.closed, cancelledSince: this.cancelledSince.get(kept.shift) ?? null } };
+    const cancelledSince = this.cancelledSince.get(kept.shift) ?? null;
+    const reportedSince = this.reportedSince.get(kept.shift);
+    return { ...kept, closed: { ...kept.closed, cancelledSince, ...(reportedSince === undefined ? {} : { reportedSince }) } };
   }
+}
+
+/** Adds a sale to sums beside a Z report. They have the cash as it was paid, rounding included. */
+function listBeside(sums: Map<number, SumsByKind>, shift: number, sale: Trade): void {
+  sums.set(shift, plus(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
 function plus(sums: SumsByKind, { kind, tickets, takings }: Trade, sign: 1 | -1): SumsByKind {

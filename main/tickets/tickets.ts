@@ -22,6 +22,7 @@ import { Pool, type PoolSpec } from './pool';
 import { Programme } from './programme';
 import { expired, unknownCategory, unknownEvent } from './refusals';
 import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, Requests } from './requests';
+import { Reserves } from './reserves';
 import { Rows } from './rows';
 import { type Sale, Sales, saleView } from './sales';
 import { SettledTable } from './settled';
@@ -48,6 +49,7 @@ export class Tickets implements State {
   readonly admissions: Admissions;
   readonly programme: Programme;
   readonly requests: Requests;
+  readonly reserves: Reserves;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
   private time: number;
@@ -71,7 +73,8 @@ export class Tickets implements State {
     this.membership = [...head.membership];
     this.programme = new Programme(head.pools.map((state) => Pool.restore(state)));
     this.clerks = new Clerks(head.clerks);
-    this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'));
+    this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'), new Map(head.reportedSince));
+    this.reserves = new Reserves(this.programme, head.reserves);
     this.sales = new Sales(this.programme.pools, () => this.siteLocality!.currency, rows('sales'));
     this.undone = new UndoneSales(rows('undone'));
     for (const row of this.undone.afterClose()) uncount(this, this.sales.at(row));
@@ -95,6 +98,8 @@ export class Tickets implements State {
     };
     const kinds = Object.keys(tables) as TableKind[];
     const frozen = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
+    const reserves = this.reserves.state();
+    const reportedSince = [...this.shifts.reportedSince];
     const head: Head = {
       slot: this.slot,
       time: this.time,
@@ -106,6 +111,8 @@ export class Tickets implements State {
       clerks: this.clerks.all(),
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.newest,
+      ...(reserves === null ? {} : { reserves }),
+      ...(reportedSince.length === 0 ? {} : { reportedSince }),
       firstRows: {
         ...EMPTY.firstRows,
         sales: this.sales.first,
@@ -119,6 +126,10 @@ export class Tickets implements State {
   /** The configurations, oldest first. A replica that starts from a snapshot needs them. */
   get memberships(): readonly MembershipEntry[] {
     return this.membership;
+  }
+
+  isMember(incarnation: string): boolean {
+    return this.membership.at(-1)?.members.some((member) => member.incarnation === incarnation) === true;
   }
 
   /** Version of the commands that the log may contain. */
@@ -263,7 +274,10 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
-        for (const pool of this.programme.pools) pool.recover(value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo);
+        for (const pool of this.programme.pools) {
+          const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
+          this.reserves.doubt(pool.spec.id, pool.recover(soldTo, before!.members.length));
+        }
         return [];
       case 'version':
         this.version = Math.max(this.version, value.version);
@@ -275,7 +289,8 @@ export class Tickets implements State {
     }
   }
 
-  private found({ events, locality }: Founding): void {
+  private found({ events, locality, version = FIRST_VERSION }: Founding): void {
+    this.version = version;
     this.siteLocality = locality;
     for (const event of events) {
       invariant(this.programme.get(event.id) === undefined, `event ${event.id} is founded twice`);
@@ -291,6 +306,7 @@ export class Tickets implements State {
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const known = this.requests.lookup(command, slot);
     if (known !== null) return { ...known, duplicate: true };
+    if (changed) this.reserves.membershipChanged(command.change.kiosk);
     const result: CommandResult = change.apply(this, { ...command, outcome: changed ? 'done' : 'change_pending' }, slot, 1);
     this.requests.add(slot, command, result);
     return result;
@@ -298,11 +314,13 @@ export class Tickets implements State {
 
   /** A repeated request gets the first answer and changes nothing. A request too old to be known is refused. */
   private once(slot: Slot, index: number, command: Command): CommandResult {
+    // Their repeats change nothing, and they must not expire: a kiosk may be cut off for days.
+    if (command.op === 'lend' || command.op === 'settle') return this.carryOut(command, slot, index);
     const known = this.requests.lookup(command, slot);
     if (known !== null) return { ...known, duplicate: true };
     const result = this.isExpired(command) ? expired(command) : this.carryOut(command, slot, index);
-    // A sale needs no second record: `lookup` finds it among the sales.
-    if (!result.ok || result.op !== 'buy') this.requests.add(slot, command, result);
+    // A sale needs no second record: `lookup` finds it among the sales. `lent` is no answer.
+    if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
     return result;
   }
 

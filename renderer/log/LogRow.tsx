@@ -6,7 +6,7 @@ import { messages } from '../messages';
 import { COMMAND_TEXTS, eventName, type SiteTerms } from './commandText';
 
 /** Request ids that a window, a kiosk or its print queue made up. They say nothing to a reader, so they are only a tooltip. */
-const GENERATED_ID = /^(w|k|qk-)\d+-/;
+const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;
 
 interface LogRowProps {
   readonly slot: number;
@@ -115,7 +115,11 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
       {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}
       <strong>{asked(command, terms)}</strong>
       <span className="quiet"> → </span>
-      <span className={result.ok ? 'log-good' : 'log-bad'}>{result.ok ? done(command) : messages.log.refused(result.reason)}</span>
+      {result.reason === 'lent' ? (
+        <span className="quiet">{messages.log.lent}</span>
+      ) : (
+        <span className={result.ok ? 'log-good' : 'log-bad'}>{result.ok ? done(command, terms) : messages.log.refused(result.reason)}</span>
+      )}
     </span>
   );
 }

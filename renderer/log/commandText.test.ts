@@ -92,7 +92,7 @@ describe('the words for a command in the log', () => {
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
     [{ op: 'confirm', result: { ok: true } }, 'done'],
   ] as const)('say what came of it: %o', (command, words) => {
-    expect(COMMAND_TEXTS[command.op].done({ ...LOGGED, ...command })).toBe(words);
+    expect(COMMAND_TEXTS[command.op].done({ ...LOGGED, ...command }, TERMS)).toBe(words);
   });
 
   it('name a receipt that did not come out', () => {
@@ -106,7 +106,7 @@ describe('the words for a command in the log', () => {
     const { asked, done } = COMMAND_TEXTS[op];
     const [english, german] = (['en', 'de'] as const).map((language) => {
       setLanguage(language);
-      return [asked(command, TERMS), done(command)];
+      return [asked(command, TERMS), done(command, TERMS)];
     });
     for (const [index, text] of english!.entries()) {
       expect(german![index]).not.toBe(text);

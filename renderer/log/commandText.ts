@@ -1,4 +1,6 @@
 import type { EventState, LoggedAction, LoggedCommand } from '../../shared/answers';
+import type { Numbers } from '../../shared/reserves';
+import { saidOfNote } from '../../shared/reserveWords';
 import type { CategorySpec } from '../../shared/site';
 import { ticketRanges } from '../../shared/ticketWords';
 import { fullDate, money } from '../common/format';
@@ -16,7 +18,7 @@ export interface SiteTerms {
 /** What the log says of a command: what was asked for, and what came of it unless it was refused. */
 interface CommandText {
   readonly asked: (logged: LoggedCommand, terms: SiteTerms) => string;
-  readonly done: (logged: LoggedCommand) => string;
+  readonly done: (logged: LoggedCommand, terms: SiteTerms) => string;
 }
 
 const done = () => translated({ en: 'done', de: 'erledigt' });
@@ -89,6 +91,22 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
     done: ({ result: { hold } }) => translated({ en: `hold ${hold}`, de: `Reservierung ${hold}` }),
   },
   change: { asked: ({ change = '' }) => messages.log.change(change), done },
+  lend: {
+    asked: () => translated({ en: 'Take a reserve', de: 'Vorrat anlegen' }),
+    done: ({ result: { reserve, lent = [] } }, terms) =>
+      reserve === undefined
+        ? translated({ en: 'nothing lent', de: 'nichts zugeteilt' })
+        : `${translated({ en: 'reserve', de: 'Vorrat' })} ${reserve}: ${reserveText(lent, terms)}`,
+  },
+  settle: { asked: ({ reserve }) => translated({ en: `Settle reserve ${reserve}`, de: `Vorrat ${reserve} abrechnen` }), done: reportText },
+  import: { asked: () => translated({ en: 'Import from a ledger', de: 'Import aus einem Vorratsbuch' }), done: reportText },
+  'write-off': {
+    asked: ({ reserve, change }) =>
+      change === 'stolen'
+        ? translated({ en: `Write off reserve ${reserve} as stolen`, de: `Vorrat ${reserve} als gestohlen abschreiben` })
+        : translated({ en: `Write off reserve ${reserve}`, de: `Vorrat ${reserve} abschreiben` }),
+    done: ({ result }, terms) => restText(result, terms) || done(),
+  },
 };
 
 export function eventName(id: string, { events }: SiteTerms): string {
@@ -123,6 +141,30 @@ function backText({ tickets = [] }: LoggedCommand['result']): string {
   return tickets.length === 0 ? '' : `, ${numbersText(tickets)} ${translated({ en: 'back in the pool', de: 'wieder frei' })}`;
 }
 
+/** For example "Match 11-20, Final 1-5". */
+function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
+  return items.map(({ event, tickets }) => `${eventName(event, terms)} ${ticketRanges(tickets)}`).join(', ');
+}
+
+/** What became of the numbers that a reserve still had. */
+function restText({ freed = [], heldBack = [] }: LoggedCommand['result'], terms: SiteTerms): string {
+  return parts(
+    freed.length === 0 ? '' : `${reserveText(freed, terms)} ${translated({ en: 'back in the pool', de: 'wieder frei' })}`,
+    heldBack.length === 0 ? '' : `${reserveText(heldBack, terms)} ${translated({ en: 'out of sale', de: 'gesperrt' })}`,
+  );
+}
+
+function reportText({ result }: LoggedCommand, terms: SiteTerms): string {
+  const { sales = [], notes = [] } = result;
+  return parts(
+    sales.length === 1
+      ? `${saleText(sales[0]!.sale)} ${translated({ en: 'reported', de: 'gemeldet' })}`
+      : translated({ en: `${sales.length || 'no'} sales reported`, de: `${sales.length || 'keine'} Verkäufe gemeldet` }),
+    restText(result, terms),
+    ...notes.map((note) => messages.said(saidOfNote(note))),
+  );
+}
+
 function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string {
   const again = copies.filter((copy) => copy > 0).length;
   const originals = copies.length - again;
@@ -149,12 +191,12 @@ function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], ter
     case 'cancel':
       return translated({ en: `Event ${event} cancelled`, de: `Veranstaltung ${event} abgesagt` });
     case 'create': {
-      const { capacity, categories } = action.event;
-      const what = parts(countText(capacity), named(categories));
+      const { capacity, categories, keep } = action.event;
+      const what = parts(countText(capacity), named(categories), keep ? keepText(keep) : '');
       return translated({ en: `Event ${event} created: ${what}`, de: `Veranstaltung ${event} angelegt: ${what}` });
     }
     case 'change': {
-      const { name, starts, ends, salesEnd, capacity, reentry, categories } = action;
+      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories } = action;
       const what = parts(
         name === undefined ? '' : nameText(name),
         starts === undefined ? '' : startsText(starts, timeZone),
@@ -162,6 +204,7 @@ function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], ter
         salesEnd === undefined ? '' : salesEndText(salesEnd, timeZone),
         capacity === undefined ? '' : countText(capacity),
         reentry === undefined ? '' : reentryText(reentry),
+        keep === undefined ? '' : keepText(keep),
         categories === undefined ? '' : named(categories),
         action.prices === undefined ? '' : prices(action.prices.map(({ category, price }) => ({ what: category, price }))),
         (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
@@ -174,6 +217,11 @@ function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], ter
 function quotaText(quota: number | null): string {
   if (quota === null) return translated({ en: 'without a quota', de: 'ohne Kontingent' });
   return translated({ en: `at most ${quota}`, de: `höchstens ${quota}` });
+}
+
+function keepText(keep: number): string {
+  if (keep === 0) return translated({ en: 'no reserves', de: 'keine Vorräte' });
+  return translated({ en: `keep ${keep} at each kiosk`, de: `Vorrat von ${keep} je Kiosk` });
 }
 
 function nameText(name: string): string {

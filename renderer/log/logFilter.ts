@@ -50,5 +50,8 @@ export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryV
 export function concerns(entry: LogEntryView, event: string): boolean {
   if (entry.events?.some(({ id }) => id === event)) return true;
   const named = (items: readonly { readonly event: string }[] = []) => items.some((item) => item.event === event);
-  return entry.commands.some((command) => command.event === event || named(command.items) || named(command.result.items));
+  return entry.commands.some(({ event: own, items, result }) => {
+    const reported = result.sales?.flatMap((sale) => sale.items);
+    return own === event || [items, result.items, result.lent, result.freed, result.heldBack, reported].some(named);
+  });
 }

@@ -32,6 +32,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
 
 const reasons: Readonly<Record<AppliedReason, string>> = {
   sold_out: 'ausverkauft',
+  lent: 'wartet auf die Rückgabe von Vorräten',
   not_enough: 'nicht genug übrig',
   closed: 'Veranstaltung geschlossen',
   cancelled: 'abgebrochen',
@@ -387,6 +388,7 @@ export const de: Messages = {
     confirmed: 'Bestätigt',
     unconfirmed: (seconds) => `Nicht bestätigt, ${age(seconds)} alt`,
     refused: (reason) => `abgelehnt: ${reason === undefined ? 'nicht ausgeführt' : reasons[reason]}`,
+    lent: reasons.lent,
     duplicate: 'Wiederholung einer früheren Anfrage',
     more: (n) => `und ${n} weitere`,
     loading: '…',

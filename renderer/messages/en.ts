@@ -39,6 +39,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
 
 const reasons: Readonly<Record<AppliedReason, string>> = {
   sold_out: 'sold out',
+  lent: 'waits for reserves to come back',
   not_enough: 'not enough left',
   closed: 'event closed',
   cancelled: 'cancelled',
@@ -397,6 +398,7 @@ export const en = {
     confirmed: 'Confirmed',
     unconfirmed: (seconds: number) => `Not confirmed, ${age(seconds)} old`,
     refused: (reason: AppliedReason | undefined) => `refused: ${reason === undefined ? 'not done' : reasons[reason]}`,
+    lent: reasons.lent,
     duplicate: 'repeat of an earlier request',
     more: (n: number) => `and ${n} more`,
     loading: '…',

@@ -34,6 +34,8 @@ const STRUCTURED = new Set([
   'sentences.unknown_event',
   'sentences.unknown_category',
   'sentences.expired',
+  'sentences.sold_out_but_lent',
+  'sentences.not_enough_but_lent',
   'sentences.unable',
   'sentences.recover_asks',
   'sentences.recovery_was_needless',
@@ -94,6 +96,8 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     for (const [what, figures] of [
       [said('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
       [said('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
+      [said('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
+      [said('not_enough_but_lent', 'Gala', 4, [2, 3], 10), ['Gala', '4', '2, 3', '10']],
       [said('unable', 'sold', why, 2), ['1', '3']],
       [said('unable', 'changed', { kind: 'removed', slot: 12 }, 2), ['2', '12']],
       [said('unable', 'let_in', null, 2), []],
@@ -262,7 +266,7 @@ describe('main', () => {
         !name.endsWith('.test.ts') &&
         /new StorageError\(\s*'\w+',\s*['`]/.test(readFileSync(path.join(storage, name), 'utf8')),
     );
-    expect(found).toEqual(['journal.ts', 'lock.ts', 'store.ts']);
+    expect(found).toEqual(['journal.ts', 'ledgerFile.ts', 'lock.ts', 'store.ts']);
   });
 
   it('uses codes for all messages on the screen', () => {

@@ -2,6 +2,12 @@ import { plainMoney } from '../../shared/money';
 import type { FileWork, NotDone, SaidCode, Sentences } from '../../shared/said';
 import type { NotSelling } from '../../shared/service';
 
+function holders(kiosks: readonly number[], n: number): string {
+  return kiosks.length === 1
+    ? `Kiosk ${kiosks[0]} hat noch ${n} und ist getrennt`
+    : `die Kioske ${kiosks.join(', ')} haben noch ${n} und sind getrennt`;
+}
+
 const UNDONE: Readonly<Record<NotDone, string>> = {
   sold: 'nichts wurde verkauft',
   cancelled: 'nichts wurde abgebrochen',
@@ -83,6 +89,50 @@ export function whyDe(cause: NotSelling, kiosk: number): string {
 
 /** All messages of the kiosk in German. */
 export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentences[C]>) => string } = {
+  lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
+  sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
+  not_enough_but_lent: (name, left, kiosks, n) => `nur noch ${left} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
+  below_lent: (smallest, name) =>
+    `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und Vorräte; um die Vorräte zurückzuholen, setzen Sie den Vorrat auf 0 und schreiben Sie verlorene ab`,
+  none_left_here: (name) =>
+    `dieser Kiosk ist getrennt und hat keine Tickets für ${name} mehr; schicken Sie die Kundschaft zu einem anderen Kiosk`,
+  few_left_here: (name, left) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${left}; wählen Sie weniger`,
+  needs_network: () =>
+    'dieser Kiosk ist getrennt, und Reservierungen und Kategorien mit Kontingent brauchen das Netzwerk; verkaufen Sie andere Tickets oder warten Sie',
+  sale_unreported: (sale, kiosk) =>
+    `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
+  only_selling: (notDone) =>
+    `${UNDONE[notDone]}: dieser Kiosk ist getrennt und verkauft nur aus seinem Vorrat; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
+  not_reported_by: (kiosk) =>
+    `Kiosk ${kiosk} ist verbunden, hat diesen Verkauf aber nicht gemeldet; scannen Sie in einigen Sekunden erneut und rufen Sie die Leitung, falls es dabei bleibt`,
+  sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
+  ticket_of_thief: (kiosk) =>
+    `dieses Ticket stammt vom gestohlenen Kiosk ${kiosk}, und sein Verkauf wurde nie gemeldet; lassen Sie niemanden ein und rufen Sie die Leitung`,
+  unknown_reserve: (reserve) => `es gibt keinen offenen Vorrat ${reserve}; status zeigt die Vorräte`,
+  write_off_asks: (event, first, last) =>
+    `die letzte Ticketnummer für ${event}, die dieser Kiosk verkauft hat, wird gebraucht; geben Sie ${event}=N mit N von ${first} bis ${last} an, oder 0, wenn er keine verkauft hat`,
+  holder_runs: (kiosk) =>
+    `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
+  reserve_lost: (reserve, kiosk) =>
+    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; importieren Sie seine ledger.db, falls vorhanden, und sobald er nie wieder verkaufen kann: write-off ${reserve}`,
+  ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
+  no_ledger: (file) =>
+    `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,
+  ledger_in_part: (file, sales) =>
+    `${file} ist beschädigt, und nur ${sales} neue Verkäufe ließen sich lesen und importieren; zählen Sie die übrigen anhand ihrer Tickets, bevor Sie abschreiben`,
+  note_sold_twice: (number, event, sale, other) =>
+    `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
+  note_repeated: (sale, other) =>
+    `eine Anfrage hat zwei Verkäufe ergeben, ${other} und ${sale}; stornieren Sie einen davon, falls nur einmal bezahlt wurde`,
+  note_replaced: (sale, other) => `Verkauf ${sale} ersetzt Verkauf ${other}, der nie gedruckt wurde; es ist nichts zu tun`,
+  note_request_cancelled: (sale) =>
+    `Verkauf ${sale} ist gültig, obwohl seine Anfrage anderswo abgebrochen wurde; stornieren Sie ihn, falls niemand seine Tickets hat`,
+  note_price_changed: (sale) => `der Preis hat sich inzwischen geändert; Verkauf ${sale} behält den bezahlten Preis`,
+  note_shift_closed: (sale) => `die Schicht von Verkauf ${sale} wurde inzwischen geschlossen; der Verkauf steht neben ihrem Z-Bericht`,
+  note_event_cancelled: (sale, event) => `${event} wurde inzwischen abgesagt; Verkauf ${sale} steht auf der Liste der Erstattungen`,
+  note_event_lost: (sale, event) =>
+    `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
+
   no_events: () => 'dieser Standort hat noch keine Veranstaltungen; die Leitung kann sie anlegen',
   unknown_event: (event, known, more) => `die Veranstaltung „${event}“ gibt es nicht; es gibt: ${listed(known, more)}`,
   unknown_category: (event, category, known, more) =>

@@ -46,6 +46,8 @@ export interface AdmitResult extends Applied<'admit'> {
   readonly check: string | null;
   /** How many people are inside now. */
   readonly inside: number;
+  /** The ticket is from a reserve, and its sale is not in the log yet. So its category is unknown. */
+  readonly unreported?: true;
 }
 
 const FLAGS = ['--out', '--undo', '--manager'];
@@ -77,8 +79,8 @@ export const admit = {
       ...requestOptions(options),
     };
   },
-  answerText: ({ action, number, event, sale, check, inside, requestId }: AnswerOf<AdmitResult>) =>
-    `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}; ${inside} inside (${requestId})`,
+  answerText: ({ action, number, event, sale, check, inside, requestId, unreported }: AnswerOf<AdmitResult>) =>
+    `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${inside} inside (${requestId})`,
   logged: ({ action, sale, event, number }: AdmitCommand) => ({ sale, event, number, change: action }),
   loggedResult: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
   askedText: ({ change, number, event, sale }) => `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change ?? ''}`}`,

@@ -7,7 +7,7 @@ import { nameIdSchema } from '../site';
 import { ticketWords } from '../ticketWords';
 import { numeral, quoted } from '../typedText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
-import { commandFields, requestFields, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './fields';
+import { commandFields, recallFields, requestFields, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './fields';
 import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
 
 const op = z.literal('buy');
@@ -46,6 +46,7 @@ const itemSchema = z.strictObject({ event: nameIdSchema, category: nameIdSchema,
 const command = z.strictObject({
   op,
   ...commandFields,
+  ...recallFields,
   items: z.array(itemSchema).min(1).max(MAX_ITEMS_PER_BUY),
   ...optionalFields,
   /** Without it, no ticket code is valid. */
@@ -69,6 +70,8 @@ export interface BuyResult extends Applied<'buy'> {
   readonly remaining: number;
   /** The sale was voided since, so the tickets are no longer valid. */
   readonly voided?: true;
+  /** It was sold from this kiosk's reserve, and the log does not have it yet. `remaining` and `slot` are those of the reserve. */
+  readonly unreported?: true;
 }
 export interface BuyAnswer extends AnswerOf<BuyResult> {
   /** Event of the first item. */
@@ -102,9 +105,9 @@ export const buy = {
     if (sum > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(String(sum)));
     return { op: 'buy', items, ...paymentOf(options, currency), ...holdOf(options), ...requestOptions(options) };
   },
-  answerText({ items, sale, total, payment, remaining, event, requestId }: BuyAnswer, currency): string {
+  answerText({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyAnswer, currency): string {
     const sold = items.map((item) => `${ticketWords(item.tickets)} ${item.event}/${item.category}`).join(' + ');
-    return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left (${requestId})`;
+    return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   logged: ({ items }: BuyCommand) => ({ n: items.reduce((sum, item) => sum + item.n, 0), event: items[0]!.event, items }),
   loggedResult: ({ sale, items, total, payment, shift }: BuyResult) => ({

@@ -3,7 +3,7 @@ import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import { hostSchema, portSchema } from '../site';
 import { quoted } from '../typedText';
 import type { Applied, LoggedDefinition } from './definition';
-import { commandFields, type RequestId, requestFields } from './fields';
+import { commandFields, type RequestId, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, notThat, ParseError, requestOptions, split } from './parsing';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
@@ -30,9 +30,10 @@ const request = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGES
 const command = z.strictObject({
   op: z.literal('change'),
   ...commandFields,
+  ...recallFields,
   change: changeSchema,
   /** The leader's answer to a change that does not affect the members. Such a change is in a batch, not a configuration entry. */
-  outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn']).optional(),
+  outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });
 
 export type Change = z.infer<typeof changeSchema>;

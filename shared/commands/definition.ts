@@ -31,7 +31,11 @@ export interface Definition {
 }
 
 /** A command that is written to the log. `main/tickets/commands` applies it. */
-export interface LoggedDefinition extends Definition {
+export interface LoggedDefinition extends Definition, EntryDefinition {}
+
+/** How the log has a command. One that kiosks give by themselves has no request, and only this part. */
+export interface EntryDefinition {
+  readonly op: string;
   /** The command in the log. */
   readonly command: z.ZodObject;
   /**

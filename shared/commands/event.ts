@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_CAPACITY } from '../constants';
+import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
 import { plainMoney } from '../money';
 import { categorySchema, eventSchema, nameIdSchema } from '../site';
 import { quoted } from '../typedText';
@@ -40,6 +40,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     /** Not below a sold ticket number. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
+    keep: eventSchema.shape.keep,
     /** Replaces the categories on sale. */
     categories: eventSchema.shape.categories.optional(),
     /** New prices. Other categories stay as they are. */
@@ -75,16 +76,17 @@ export const event = {
   notDone: 'changed',
   request,
   command,
+  since: ({ action }: EventCommand) => ('keep' in (action.kind === 'create' ? action.event : action) ? RESERVES_VERSION : 1),
   help: [
     {
-      use: 'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--name TEXT]',
+      use: 'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
       does: 'a new event; TEXT takes the rest of the line',
     },
     { use: 'event open|close <id>', does: 'sell it, or stop selling it' },
     { use: 'event cancel <id>', does: 'it does not take place: its tickets let nobody in; see refunds' },
     {
-      use: 'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--name TEXT]',
-      does: 'never below what is sold',
+      use: 'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
+      does: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
     },
   ],
   parse([kind, ...words], currency): EventRequest {
@@ -94,7 +96,7 @@ export const event = {
     const { before, text } = changing ? freeText(words, 'name', NAME_LETTERS_MAX) : { before: words, text: undefined };
     const { positional, options } = split(before, [
       ...CHANGING_OPTIONS,
-      ...(changing ? ['capacity', 'price', 'quota', 'reentry', ...TIMES.keys()] : []),
+      ...(changing ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIMES.keys()] : []),
     ]);
     const id = name(one(positional, `say which event: event ${kind} <id>`), 'event');
     const action = changing ? detailed(kind, id, text, options, currency) : { kind, event: id };
@@ -131,7 +133,8 @@ function detailed(
         return given === undefined ? [] : [[field, read(given, option)]];
       }),
     );
-  const reentry = reentryOf(options);
+  const keep = options.get('keep');
+  const settings = { ...reentryOf(options), ...(keep === undefined ? {} : { keep: whole(keep, '--keep', 0, MAX_KEEP) }) };
   const changed = times((given, option) => (given === 'none' ? null : time(given, option)));
   const capacity = size === undefined ? undefined : whole(size, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
@@ -144,16 +147,18 @@ function detailed(
       return { id: each.category, name: titled(each.category), price: each.price, ...(quota === null ? {} : { quota }) };
     });
     const created = { id, name: text ?? titled(id), capacity, categories };
-    return { kind, event: { ...created, ...reentry, ...times((text, option) => time(text, option)) } };
+    return { kind, event: { ...created, ...settings, ...times((text, option) => time(text, option)) } };
   }
   if (
     text === undefined &&
     capacity === undefined &&
     price === undefined &&
     limits.length === 0 &&
-    Object.keys({ ...changed, ...reentry }).length === 0
+    Object.keys({ ...changed, ...settings }).length === 0
   )
-    throw new ParseError('say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry or --name');
+    throw new ParseError(
+      'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry, --keep or --name',
+    );
   return {
     kind,
     event: id,
@@ -162,7 +167,7 @@ function detailed(
     ...(price === undefined ? {} : { prices: prices(price, currency) }),
     ...(limits.length === 0 ? {} : { quotas: limits }),
     ...changed,
-    ...reentry,
+    ...settings,
   };
 }
 
@@ -210,7 +215,7 @@ function actionText(action: EventAction, currency: string): string {
     case 'cancel':
       return head;
     case 'create':
-      return `${head}: ${action.event.capacity} tickets, ${priceList(action.event.categories, currency)}`;
+      return `${head}: ${action.event.capacity} tickets, ${priceList(action.event.categories, currency)}${action.event.keep ? `, keep ${action.event.keep} at each kiosk` : ''}`;
     case 'change': {
       const parts = [
         action.name === undefined ? '' : `name ${action.name}`,
@@ -219,6 +224,7 @@ function actionText(action: EventAction, currency: string): string {
         action.salesEnd === undefined ? '' : `sales end ${action.salesEnd ?? 'when it is over'}`,
         action.capacity === undefined ? '' : `${action.capacity} tickets`,
         action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
+        action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
         priceList(action.categories ?? [], currency),
         priceList(
           (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),

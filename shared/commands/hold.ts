@@ -3,7 +3,7 @@ import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { nameIdSchema } from '../site';
 import { quoted } from '../typedText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
-import { commandFields, holdSchema, requestFields, saleIdSchema } from './fields';
+import { commandFields, holdSchema, recallFields, requestFields, saleIdSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
 
 /** A time of day at the site: the next one. */
@@ -33,6 +33,7 @@ const command = z.strictObject({
   op,
   action: z.discriminatedUnion('kind', [z.strictObject({ kind: z.literal('make'), event: nameIdSchema, n, for: person, until }), release]),
   ...commandFields,
+  ...recallFields,
 });
 
 export type HoldRequest = z.infer<typeof request>;

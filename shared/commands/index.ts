@@ -5,22 +5,26 @@ import { cancel } from './cancel';
 import { change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
-import type { Definition, LoggedDefinition } from './definition';
+import type { Definition, EntryDefinition } from './definition';
 import { event } from './event';
 import { exit } from './exit';
 import { help } from './help';
 import { hold } from './hold';
+import { importLedger } from './import';
+import { lend } from './lend';
 import { payment } from './payment';
 import { print } from './print';
 import { recover } from './recover';
 import { refunds } from './refunds';
 import { reprint } from './reprint';
+import { settle } from './settle';
 import { shift } from './shift';
 import { show } from './show';
 import { status } from './status';
 import { stop } from './stop';
 import { verify } from './verify';
 import { voidSale } from './void';
+import { writeOff } from './writeOff';
 
 /** All commands. */
 export const COMMANDS = [
@@ -42,13 +46,15 @@ export const COMMANDS = [
   status,
   addKiosk,
   change,
+  importLedger,
+  writeOff,
   recover,
   stop,
   exit,
   help,
 ] as const;
 /** The commands that are written to the log. */
-export const LOGGED_COMMANDS = COMMANDS.filter((definition) => 'command' in definition);
+export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), lend, settle];
 
 type Known = (typeof COMMANDS)[number];
 type KnownLogged = (typeof LOGGED_COMMANDS)[number];
@@ -59,14 +65,14 @@ export type GoodAnswer = Parameters<Known['answerText']>[0];
 export type GoodResult = Parameters<KnownLogged['loggedResult']>[0];
 
 const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
-const loggedByOp: ReadonlyMap<string, LoggedDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
+const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
 
 /** Its functions only take values of the same `op`. The compiler can't check that, so callers write `as never`. */
 export function definitionOf(op: Known['op']): Definition {
   return byOp.get(op)!;
 }
 
-export function loggedDefinitionOf(op: KnownLogged['op']): LoggedDefinition {
+export function loggedDefinitionOf(op: KnownLogged['op']): EntryDefinition {
   return loggedByOp.get(op)!;
 }
 

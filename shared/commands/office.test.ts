@@ -113,7 +113,10 @@ describe('the lines of a day in a box office', () => {
     ['event create gala', 'say how many tickets there are: --capacity N'],
     ['event create gala --capacity 0', '--capacity is a whole number from 1 to 1000000, not "0"'],
     ['event create gala --capacity 9 --price 12', '--price is CATEGORY=MONEY, for example adult=12.50,child=5, not "12"'],
-    ['event change gala', 'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry or --name'],
+    [
+      'event change gala',
+      'say what is to be changed: --capacity, --price, --quota, --starts, --ends, --sales-end, --reentry, --keep or --name',
+    ],
     ['event change gala --starts tomorrow', '--starts is a time with its offset, for example 2026-11-28T19:00:00-08:00, not "tomorrow"'],
     ['clerk add', 'say which clerk: clerk add <id>'],
     ['clerk add ann', 'say a PIN of 4 to 12 digits: --pin PIN'],

@@ -1,5 +1,5 @@
 import { kioskIdSchema } from '../ballot';
-import { CODE_LETTERS_MAX } from '../constants';
+import { CODE_LETTERS_MAX, MAX_CAPACITY } from '../constants';
 import { centsOf, plainMoney } from '../money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../payment';
 import { hostSchema, nameIdSchema, portSchema } from '../site';
@@ -175,4 +175,10 @@ function address(text: string): { host: string; port: number } {
       `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quoted(text)}`,
     );
   return { host, port: port.data };
+}
+
+/** A ticket number of an event, typed as `event=N`. */
+export function eventUpTo(word: string): { event: string; upTo: number } {
+  const [event = '', upTo = ''] = word.split(/=(.*)/s);
+  return { event: name(event, 'event'), upTo: whole(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }

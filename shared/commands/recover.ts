@@ -3,13 +3,13 @@ import type { KioskId } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
 import { nameIdSchema } from '../site';
 import type { Definition } from './definition';
-import { name, ParseError, whole } from './parsing';
+import { eventUpTo, name, ParseError } from './parsing';
 
 const request = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, as a confirmation. */
   site: nameIdSchema,
-  /** Up to which number other kiosks may have sold each event, in the order of selling; 0 if this kiosk knows all sales. */
+  /** Up to which number other kiosks may have sold each event, in the order of selling; 0 if no such ticket was seen. */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
     .max(200)
@@ -42,10 +42,7 @@ export const recover = {
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
     const meant = { op: 'recover', site: name(site, 'site') } as const;
     if (words.join() === 'nothing-since') return { ...meant, nothingSince: true };
-    const heldBack = words.map((word) => {
-      const [event = '', upTo = ''] = word.split(/=(.*)/s);
-      return { event: name(event, 'event'), upTo: whole(upTo, `${event}=N`, 0, MAX_CAPACITY) };
-    });
+    const heldBack = words.map(eventUpTo);
     return heldBack.length === 0 ? meant : { ...meant, heldBack };
   },
   answerText: ({ generation, away }: RecoverAnswer) =>

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { EventState, LogEntryView } from '../answers';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
+import type { ReserveView } from '../reserves';
 import { nameIdSchema } from '../site';
 import { quoted } from '../typedText';
 import type { Definition } from './definition';
@@ -31,6 +32,9 @@ export interface ShowAnswer {
     readonly leader: KioskId | null;
     readonly applied: Slot;
     readonly hash: string;
+    /** Who holds which numbers, and what is wrong with reserves or their sales, as sentences. Both are absent if empty. */
+    readonly reserves?: readonly ReserveView[];
+    readonly alarms?: readonly string[];
   };
   readonly log: readonly LogEntryView[];
   readonly firstSlot: Slot;
@@ -61,7 +65,7 @@ export const show = {
     const pools = events
       .map(
         (event) =>
-          `${event.id}: ${event.remaining} of ${event.capacity} left${event.inside === undefined ? '' : `, ${event.inside} inside`}`,
+          `${event.id}: ${event.remaining} of ${event.capacity} left${event.lent === undefined ? '' : ` (${event.lent} in reserves)`}${event.inside === undefined ? '' : `, ${event.inside} inside`}`,
       )
       .join('; ');
     const truth = confirmed ? 'confirmed' : `last known, not confirmed, ${ageSeconds} seconds old`;

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import type { Role } from '../answers';
 import type { Incarnation, KioskId, Slot } from '../ballot';
+import type { OwnReserve, ReserveView } from '../reserves';
+import { reserveLine } from '../reserveWords';
 import { quoted } from '../typedText';
 import type { Definition } from './definition';
 import { ParseError } from './parsing';
@@ -38,6 +40,10 @@ export interface StatusAnswer {
   readonly lost: readonly KioskId[];
   /** What the operator should correct, as sentences. */
   readonly warnings: readonly string[];
+  /** Who holds which numbers, as far as the log is known here; absent for nobody. */
+  readonly reserves?: readonly ReserveView[];
+  /** Absent if this kiosk has never asked for a reserve. */
+  readonly reserve?: OwnReserve;
 }
 
 export const status = {
@@ -51,14 +57,17 @@ export const status = {
     return { op: 'status' };
   },
   answerText(answer: StatusAnswer): string {
-    const { kiosk, role, majority, leader, ballot, applied, committed, members, connected } = answer;
+    const { kiosk, role, majority, leader, ballot, applied, committed, members, connected, reserve, reserves = [] } = answer;
     const lines = [
       `kiosk ${kiosk} is ${role}${majority ? '' : ', without a majority'}; leader ${leader ?? 'none'}, ballot ${ballot}`,
       `applied ${applied}, committed ${committed}; members ${members.join(' ') || 'none'}; connected to ${connected.join(' ') || 'nobody'}`,
       `pid ${answer.pid}, ${answer.runtime}, version ${answer.version}, incarnation ${answer.incarnation}`,
     ];
     if (answer.problem !== null) lines.push(`problem: ${answer.problem}`);
+    else if (reserve?.alone) lines.push(`cut off: ${reserve.left.map(({ event, n }) => `${n} of ${event}`).join(', ')} left here`);
     else if (answer.notSelling !== null) lines.push(`not selling: ${answer.notSelling}`);
+    lines.push(...reserves.map(reserveLine));
+    if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
     for (const lost of answer.lost) lines.push(`kiosk ${lost} has lost its data, and has no vote until: change readmit ${lost}`);
     for (const warning of answer.warnings) lines.push(`warning: ${warning}`);
     return lines.join('\n');

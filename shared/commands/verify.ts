@@ -18,6 +18,8 @@ export interface VerifyAnswer {
   readonly check: string | null;
   /** signature: the sale is not in this kiosk's log yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';
+  /** As in the answer to `admit`. */
+  readonly unreported?: true;
 }
 
 /** Checks a ticket without admitting anybody. Needs no network. */
@@ -30,6 +32,6 @@ export const verify = {
     const { positional, options } = split(words, ['event']);
     return { op: 'verify', code: ticketCode(positional, 'verify'), ...gateOption(options) };
   },
-  answerText: ({ number, event, sale, check, checked }: VerifyAnswer) =>
-    `good${checkText(check)}: ticket ${number} of ${event}, sale ${sale}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
+  answerText: ({ number, event, sale, check, checked, unreported }: VerifyAnswer) =>
+    `good${checkText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
 } as const satisfies Definition;

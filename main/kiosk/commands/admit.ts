@@ -1,10 +1,11 @@
 import type { Answer, Refusal } from '../../../shared/answers';
-import type { TicketCode } from '../../../shared/codes';
+import type { CodeCheck, TicketCode } from '../../../shared/codes';
 import type { AdmitRequest } from '../../../shared/commands/admit';
 import type { VerifyAnswer, VerifyRequest } from '../../../shared/commands/verify';
 import { dayOf } from '../../../shared/day';
 import type { Gate } from '../../../shared/gate';
-import { say, wordsOf } from '../../../shared/said';
+import { said, say, wordsOf } from '../../../shared/said';
+import { reserveOfSale } from '../../tickets';
 import { refusing } from './answers';
 import type { KioskParts } from './parts';
 import type { Submitter } from './submitter';
@@ -12,7 +13,7 @@ import type { Submitter } from './submitter';
 /** Lets somebody in with a ticket. The log decides whether it is the first time. */
 export async function admit(request: AdmitRequest, approver: string | undefined, submitter: Submitter, parts: KioskParts): Promise<Answer> {
   const base = submitter.base(request, approver);
-  const code = parts.readCode(request.code);
+  const code = readTicket(request.code, parts);
   if (!code.ok) return refusing('admit', base.requestId)('bad_code', wordsOf(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
@@ -23,12 +24,12 @@ export async function admit(request: AdmitRequest, approver: string | undefined,
 
 /** Checks a code by its signature, and by the log as far as it is known here. */
 export function verify(request: VerifyRequest, parts: KioskParts): VerifyAnswer | Refusal {
-  const code = parts.readCode(request.code);
+  const code = readTicket(request.code, parts);
   if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...wordsOf(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
   const tickets = parts.tickets();
-  const isKnown = tickets.sale(sale) !== null;
+  const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. If this kiosk has the slot and the slot has no such sale, it is no
   // ticket.
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
@@ -36,7 +37,17 @@ export function verify(request: VerifyRequest, parts: KioskParts): VerifyAnswer 
   const at = parts.siteTime();
   const known = isKnown ? tickets.checkAtGate({ ...ticket, at, gate: gateOf(request, parts) }) : null;
   if (known?.ok === false) return { ...detailed(known, ticket, parts), op: 'verify' };
-  return { ok: true, op: 'verify', sale, event, number, check: known?.check ?? null, checked: isKnown ? 'log' : 'signature' };
+  return { ok: true, op: 'verify', sale, event, number, check: null, ...known, checked: isKnown ? 'log' : 'signature' };
+}
+
+/** Checks the signature, and refuses a stolen kiosk's unreported tickets even before the log knows of the theft. */
+function readTicket(text: string, { readCode, tickets, isRevoked, mayBeForged, escrow }: KioskParts): CodeCheck {
+  const code = readCode(text);
+  const reserve = code.ok && tickets().sale(code.sale) === null ? tickets().reserves.get(reserveOfSale(code.sale)) : undefined;
+  if (reserve === undefined) return code;
+  if (isRevoked(reserve.certificate)) return { ok: false, why: said('ticket_of_thief', reserve.kiosk) };
+  // The thief also knows the reserves of the other kiosks. One that is connected reports its real sales within seconds.
+  return mayBeForged(text) && escrow.reaches(reserve) ? { ok: false, why: said('not_reported_by', reserve.kiosk) } : code;
 }
 
 /** By default the gate lets in the events of today. */

@@ -11,13 +11,15 @@ export function refusing(op: string, requestId: string) {
 
 /** Turns the log's result into an answer. Membership changes have their own. */
 export function resultAnswer(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Answer {
-  if (result.ok && result.op === 'change') return refusing(op, requestId)('id_reused', say('id_reused', requestId));
+  if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
+    return refusing(op, requestId)('id_reused', say('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
     // Field by field: a rest copy takes as long as the sale itself.
-    const { sale, items, total, payment, shift, remaining, slot, voided } = result;
+    const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
     const event = items[0]!.event;
     const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);
     const answer = { ok: true, op: 'buy', sale, items, total, payment, shift, remaining, slot, requestId, event, tickets } as const;
+    if (unreported) return { ...answer, unreported };
     return voided === undefined ? answer : { ...answer, voided };
   }
   const { duplicate: _, ...told } = result;
@@ -44,5 +46,6 @@ export function unanswered(
 
 /** The request never left this kiosk, for the reason shown on its screen. */
 export function unable(notDone: NotDone, { kiosk, view }: KioskParts): Words {
+  if (view().reserve?.alone) return say('only_selling', notDone);
   return say('unable', notDone, view().why, kiosk);
 }

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { Answer } from '../../../shared/answers';
 import type { BuyCommand, BuyRequest } from '../../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
+import { askedItems } from '../../../shared/reserves';
 import { say } from '../../../shared/said';
 import { refusing, resultAnswer } from './answers';
 import type { KioskParts } from './parts';
@@ -24,7 +25,9 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
   // The same request, made before and not answered yet.
   const pending = parts.pending(requestId);
   const earlier = pending?.op === 'buy' ? pending : null;
-  const resolved = parts.tickets().resolve(ofHold(request, parts), base.at, earlier?.items ?? parts.tickets().itemsOf(requestId));
+  const soldHere = parts.escrow.ledger.ofRequest(requestId);
+  const before = soldHere === undefined ? (earlier?.items ?? parts.tickets().itemsOf(requestId)) : askedItems(soldHere);
+  const resolved = parts.tickets().resolve(ofHold(request, parts), base.at, before);
   if (!resolved.ok) return refuse('bad_request', resolved.words);
   // A repeat keeps the first payment unless the client gives another.
   const payment = request.payment ?? earlier?.payment;
@@ -43,11 +46,14 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
   const { timeoutMs = BUY_TIMEOUT_MS } = request;
   const began = performance.now();
   const outcome = await submitter.outcome(command, timeoutMs);
-  if ('ok' in outcome) return outcome;
+  if ('ok' in outcome) {
+    // Say why the reserve did not help. The reason stays: only the log's refusals are final.
+    return outcome.reason === 'no_majority' ? { ...outcome, ...parts.escrow.refusalOf(command), reason: outcome.reason } : outcome;
+  }
   if (outcome.own || !outcome.result.ok) return resultAnswer('buy', requestId, outcome.result);
   // The sale was made by an earlier try. It may have been cancelled or voided since, in a part of the log that this kiosk does not
   // have yet, so ask a majority first.
   const left = Math.max(0, timeoutMs - (performance.now() - began));
   if (!(await parts.reads.confirm(left))) return refuse('timeout', say('sold_and_unsure', requestId));
-  return resultAnswer('buy', requestId, parts.tickets().answer(command) ?? outcome.result);
+  return resultAnswer('buy', requestId, parts.escrow.ledger.answer(command) ?? parts.tickets().answer(command) ?? outcome.result);
 }

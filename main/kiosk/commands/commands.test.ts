@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/answers';
+import { Programme } from '../../tickets/programme';
 import { Commands } from '.';
 import type { KioskParts } from './parts';
 
@@ -16,7 +17,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
   const parts = {
     site: 'test',
     kiosk: 1,
-    tickets: () => ({ events: () => events }),
+    tickets: () => ({ events: () => events, programme: new Programme() }),
     problem: () => null,
     replica: () => replica,
     recover: (heldBack: unknown) => void recovered.push(heldBack),
@@ -75,7 +76,8 @@ it.each([
     problem: () => null,
     siteTime: () => 0,
     replica: () => ({ members: [], leader: null }),
-    tickets: () => ({ events: () => [], applied: LAST, hash: '' }),
+    tickets: () => ({ events: () => [], applied: LAST, hash: '', reserves: { alarms: [] } }),
+    reserves: () => [],
     reads: { ageSeconds: () => 0 },
     history: { last: LAST, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
   };

@@ -17,6 +17,7 @@ import type { KioskParts } from './parts';
 import { recover } from './recover';
 import { refunds } from './refunds';
 import { Reprinter } from './reprint';
+import { importLedger, writeOff } from './reserves';
 import { show } from './show';
 import { status } from './status';
 import { Submitter } from './submitter';
@@ -58,6 +59,10 @@ export class Commands {
         return this.clerk(request, approver);
       case 'shift':
         return this.shift(request, approver);
+      case 'import':
+        return importLedger(request, approver, submitter, parts);
+      case 'write-off':
+        return writeOff(request, approver, submitter, parts);
       case 'recover':
         return recover(request, parts);
       case 'show':
@@ -100,7 +105,10 @@ export class Commands {
     const { id: _, timeoutMs, ...asked } = request;
     const command = { ...asked, ...this.submitter.base(request, approver) };
     const sale = this.parts.tickets().sale(command.sale);
-    const cancelled = sale !== null && this.parts.openRequests.isBeingCancelled(sale.requestId);
+    const { openRequests, escrow } = this.parts;
+    // The report of a sale from the reserve cancels the try that it replaced.
+    const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
+    const cancelled = sale !== null && (isReplaced || openRequests.isBeingCancelled(sale.requestId));
     // A claim that is already in the log keeps its answer.
     if (cancelled && this.parts.tickets().answer(command) === null)
       return refusing('print', command.requestId)('cancelled', say('being_cancelled', command.sale));

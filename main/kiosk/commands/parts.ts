@@ -1,8 +1,10 @@
 import type { CodeCheck } from '../../../shared/codes';
 import type { ChangeCommand } from '../../../shared/commands/change';
+import type { ReserveView } from '../../../shared/reserves';
 import type { Said } from '../../../shared/said';
-import type { KioskView } from '../../../shared/service';
+import type { KioskView, SaleView } from '../../../shared/service';
 import type { Command, HeldBack } from '../../../shared/values';
+import type { Escrow } from '../../engine';
 import type { ReplicaView } from '../../paxos';
 import type { Tickets } from '../../tickets';
 import type { Addresses } from '../addresses';
@@ -15,6 +17,7 @@ export interface KioskParts {
   readonly kiosk: number;
   readonly incarnation: string;
   readonly site: string;
+  readonly uid: string;
   readonly timeZone: () => string;
   /** The time that the site agrees on, in ms since 1970. */
   readonly siteTime: () => number;
@@ -26,6 +29,12 @@ export interface KioskParts {
   readonly replica: () => ReplicaView;
   /** The state of the application. */
   readonly tickets: () => Tickets;
+  readonly escrow: Pick<Escrow, 'ledger' | 'view' | 'refusalOf' | 'reaches'>;
+  readonly reserves: () => readonly ReserveView[];
+  /** A sale in this kiosk's ledger or in the log; null for none. */
+  readonly sale: (id: string) => SaleView | null;
+  /** Whether the site file revokes the certificate with this serial number. */
+  readonly isRevoked: (serial: string) => boolean;
   readonly history: History;
   readonly reads: Reads;
   readonly openRequests: OpenRequests;
@@ -33,6 +42,8 @@ export interface KioskParts {
   readonly pending: (id: string) => Command | null;
   /** Checks format and signature only. */
   readonly readCode: (text: string) => CodeCheck;
+  /** Whether a valid code is signed with a key that a thief may have. */
+  readonly mayBeForged: (text: string) => boolean;
   readonly addresses: Addresses;
   /** Reads the site file again, for kiosks that were added to it. */
   readonly refreshSite: () => Promise<void>;

@@ -26,7 +26,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, p
     const asked = silent.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', say('recover_asks', site, asked, away));
   }
-  const sold = heldBack.filter(({ upTo }) => upTo > 0);
+  const sold = parts.tickets().programme.heldBack(heldBack);
   parts.recover(sold.length === 0 ? undefined : sold);
   return { ok: true, op: 'recover', generation: parts.replica().generation, away };
 }

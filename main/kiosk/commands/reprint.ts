@@ -25,7 +25,7 @@ export class Reprinter {
     if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', say('id_reused', requestId));
     const problem = this.parts.problem();
     if (problem !== null) return refuse('faulty', wordsOf(problem));
-    const sale = this.parts.tickets().sale(request.sale);
+    const sale = this.parts.sale(request.sale);
     if (sale === null) return refuse('unknown_sale', say('unknown_here', request.sale));
     if (sale.status !== 'live') return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', say('no_tickets_left', sale.sale));
     const all = sale.items.flatMap(({ event, tickets, printed, states }) =>

@@ -1,6 +1,8 @@
 import type { LogEntryView } from '../../../shared/answers';
 import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../../shared/commands/show';
 import { byDate } from '../../../shared/life';
+import { englishOf } from '../../../shared/said';
+import { reserveAlarms } from '../reserveViews';
 import type { KioskParts } from './parts';
 
 /** Maximum commands per `show` page: more would block the kiosk for too long. */
@@ -20,12 +22,16 @@ export async function show(request: ShowRequest, parts: KioskParts): Promise<Sho
   const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
   const events = byDate(tickets.events(), parts.siteTime()).filter((event) => request.event === undefined || event.id === request.event);
   const to = from + limit - 1;
+  const reserves = parts.reserves();
+  const alarms = reserveAlarms(tickets, reserves).map(englishOf);
   const state = {
     events,
     members: replica.members.map(({ kiosk }) => kiosk),
     leader: replica.leader,
     applied: tickets.applied,
     hash: tickets.hash,
+    ...(reserves.length === 0 ? {} : { reserves }),
+    ...(alarms.length === 0 ? {} : { alarms }),
   };
   // Entries applied from now on are not part of the confirmed state.
   const end = Math.min(to, last);

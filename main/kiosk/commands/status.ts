@@ -9,6 +9,7 @@ export function status(parts: KioskParts): StatusAnswer {
   const replica = parts.replica();
   const problem = parts.problem();
   const { role, reason, kiosks, warnings, site } = parts.view();
+  const [reserves, reserve] = [parts.reserves(), parts.escrow.view()];
   return {
     ok: true,
     op: 'status',
@@ -30,5 +31,7 @@ export function status(parts: KioskParts): StatusAnswer {
     notSelling: reason,
     lost: kiosks.filter(({ standing }) => standing === 'lost').map(({ id }) => id),
     warnings: warnings.map(englishOf),
+    ...(reserves.length === 0 ? {} : { reserves }),
+    ...(reserve === null ? {} : { reserve }),
   };
 }

@@ -14,7 +14,7 @@ export async function voidSale(
 ): Promise<Answer> {
   const base = submitter.base({ id, clerk: asked.clerk }, approver);
   const refuse = refusing('void', base.requestId);
-  const items = parts.tickets().sale(asked.sale)?.items ?? [];
+  const items = parts.sale(asked.sale)?.items ?? [];
   const named: { event: string; number: number }[] = [];
   for (const { event, number } of tickets ?? []) {
     const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];

@@ -1,11 +1,13 @@
-import type { AdmitCommand } from '../../../shared/commands/admit';
-import { UNDO_MS } from '../../../shared/constants';
+import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
+import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
 import { isOnDay } from '../../../shared/gate';
 import { say } from '../../../shared/said';
-import type { LastAdmission } from '../admissions';
+import type { Key, LastAdmission } from '../admissions';
 import { placeOf } from '../places';
+import type { Pool } from '../pool';
 import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
-import type { Sale, SaleItem } from '../sales';
+import { numbersIn, reserveOfSale } from '../reserves';
+import type { SaleItem } from '../sales';
 import type { Meaning, State } from './meaning';
 
 /** A ticket at a gate. */
@@ -13,9 +15,12 @@ export type Scanned = Pick<AdmitCommand, 'sale' | 'event' | 'number' | 'secret' 
 
 interface Genuine {
   readonly ok: true;
-  readonly sale: Sale;
-  readonly item: SaleItem;
-  readonly place: number;
+  readonly pool: Pool;
+  readonly key: Key;
+  /** Why it is no longer valid; null if it is. */
+  readonly returned: Refused | null;
+  /** What the gate is told about it. */
+  readonly told: Pick<AdmitResult, 'check' | 'unreported'>;
   readonly last: LastAdmission | null;
 }
 
@@ -27,17 +32,16 @@ export const admit: Meaning<AdmitCommand> = {
     const ticket = genuine(state, command);
     if (!ticket.ok) return ticket;
     const { action, sale: id, event, number, kiosk, clerk, at } = command;
-    const { sale, item, place, last } = ticket;
-    const { pool } = item;
+    const { pool, key, returned, told, last } = ticket;
     if (action === 'in') {
-      const refusal = refusalAtGate(ticket, command);
+      const refusal = refusalAtGate(state, ticket, command);
       if (refusal !== null) return refusal;
-      state.admissions.add({ sale: sale.row, place }, { slot, at, kiosk, clerk });
+      state.admissions.add(key, { slot, at, kiosk, clerk });
       pool.inside += 1;
     } else {
       if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', say('no_reentry', pool.spec.name));
       // After a refund its place stays taken because somebody used it, and whoever is inside can still leave.
-      if (action === 'undo' && sale.returned[place]) return sale.status === 'live' ? refunded('admit', sale) : notLive('admit', sale);
+      if (action === 'undo' && returned !== null) return returned;
       if (last?.standing !== 'in') return refused('admit', 'not_inside', say('not_inside', number, event));
       if (action === 'undo' && command.manager !== true) {
         if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', say('undo_late'));
@@ -48,40 +52,76 @@ export const admit: Meaning<AdmitCommand> = {
       else state.admissions.undo(last);
       pool.inside -= 1;
     }
-    return { ok: true, op: 'admit', action, sale: id, event, number, check: categoryToCheck(item), inside: pool.inside, slot };
+    return { ok: true, op: 'admit', action, sale: id, event, number, ...told, inside: pool.inside, slot };
   },
 };
 
 /** Whether somebody would be let in with this ticket. */
-export function checkAtGate(state: State, scanned: Scanned): { readonly ok: true; readonly check: string | null } | Refused {
+export function checkAtGate(state: State, scanned: Scanned): ({ readonly ok: true } & Genuine['told']) | Refused {
   const ticket = genuine(state, scanned);
   if (!ticket.ok) return ticket;
-  return refusalAtGate(ticket, scanned) ?? { ok: true, check: categoryToCheck(ticket.item) };
+  return refusalAtGate(state, ticket, scanned) ?? { ok: true, ...ticket.told };
 }
 
 /** The ticket, if it was ever sold. */
-function genuine({ sales, admissions }: State, { sale: id, event, number, secret = 0 }: Scanned): Genuine | Refused {
-  const sale = sales.find(id);
-  if (sale === null) return unknownSale('admit', id);
+function genuine(state: State, scanned: Scanned): Genuine | Refused {
+  const { sale: id, event, number, secret = 0 } = scanned;
+  const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
+  if (sale === null) return unreported(state, scanned);
   // Signed, but by somebody who does not know the sale.
   if (sale.secret !== secret) return refused('admit', 'bad_code', say('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return refused('admit', 'unknown_sale', say('not_of_sale', id, number, event));
   const place = placeOf(sale, event, number);
-  return { ok: true, sale, item, place, last: admissions.find({ sale: sale.row, place }) };
+  const key = { sale: sale.row, place };
+  const returned = sale.status !== 'live' ? notLive('admit', sale) : sale.returned[place] ? refunded('admit', sale) : null;
+  return { ok: true, pool: item.pool, key, returned, told: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
+}
+
+/** The ticket, if its number is lent under the name of its sale. The log does not know its secret yet: only its signature counts. */
+function unreported(state: State, { sale, event, number }: Scanned): Genuine | Refused {
+  const reserve = state.reserves.get(reserveOfSale(sale));
+  if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
+  if (reserve.state === 'stolen') return refused('admit', 'bad_code', say('ticket_of_thief', reserve.kiosk));
+  const key = unreportedKey(state, event, number);
+  const pool = state.programme.get(event)!;
+  return { ok: true, pool, key, returned: null, told: { check: null, unreported: true }, last: state.admissions.find(key) };
+}
+
+/** An unreported sale has no row, so its tickets are admitted by event and number. These keys lie above the rows of all sales. */
+export function unreportedKey({ programme }: State, event: string, number: number): Key {
+  return { sale: 2 ** 31 + programme.ids.indexOf(event) * MAX_CAPACITY + number, place: 0 };
+}
+
+/** Whether a gate has let somebody in with this lent number. */
+export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
+  return state.admissions.find(unreportedKey(state, event, number)) !== null;
 }
 
 /** Why nobody is let in with this ticket; null if somebody is. */
-function refusalAtGate({ sale, item, place, last }: Genuine, { event, number, gate, at }: Scanned): Refused | null {
-  if (sale.status !== 'live') return notLive('admit', sale);
-  if (sale.returned[place]) return refunded('admit', sale);
-  const { spec, cancelled } = item.pool;
+function refusalAtGate(state: State, { pool, returned, last }: Genuine, { event, number, gate, at }: Scanned): Refused | null {
+  if (returned !== null) return returned;
+  const { spec, cancelled } = pool;
   if (cancelled) return refused('admit', 'cancelled', say('event_cancelled', spec.name));
   const isHere = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
   if (!isHere) return { ...refused('admit', 'wrong_event', say('wrong_event', spec.name)), event };
-  if (last === null || (last.standing === 'out' && spec.reentry === true)) return null;
-  const { admission: first } = last;
+  if (last?.standing === 'out' && spec.reentry === true) return null;
+  const first = (last ?? (pool.isSoldTwice(number) ? otherHolder(state, event, number) : null))?.admission;
+  if (first === undefined) return null;
   return { ...refused('admit', 'already_used', say('used_before', number, event, first.kiosk)), first };
+}
+
+/** Who was admitted with another valid ticket of a number that was sold twice. There is only one place. */
+function otherHolder({ reserves, sales, admissions }: State, event: string, number: number): LastAdmission | null {
+  const ids = reserves.alarms.flatMap(({ note }) =>
+    note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
+  );
+  for (const sale of ids.map((id) => sales.find(id)!)) {
+    const place = placeOf(sale, event, number);
+    const last = admissions.find({ sale: sale.row, place });
+    if (last !== null && !sale.returned[place]) return last;
+  }
+  return null;
 }
 
 /** The name of a category whose tickets not everybody may use; null for the first one, which has the full price. */

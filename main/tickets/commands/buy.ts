@@ -1,4 +1,3 @@
-import type { CommandResult } from '../../../shared/answers';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { inCoins } from '../../../shared/money';
 import type { Paid, Payment } from '../../../shared/payment';
@@ -6,36 +5,31 @@ import { say } from '../../../shared/said';
 import { paidOf, takingsOf } from '../../../shared/takings';
 import type { Command } from '../../../shared/values';
 import type { Pool } from '../pool';
-import { notOnSale, refused, tooFew, unknownCategory, unknownEvent, unknownHold } from '../refusals';
+import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknownHold } from '../refusals';
 import { type NewSale, type SaleItem, saleResult, ticketsOf } from '../sales';
 import { notOpen } from '../shifts';
-import type { Meaning } from './meaning';
+import type { Meaning, State } from './meaning';
+import { recall, tooFew } from './recall';
 
 /** All items or none. Two kiosks may want the last ticket: the order of the log decides. */
 export const buy: Meaning<BuyCommand> = {
   // With another payment it is still the same sale: the first answer says how it was paid.
   contents: ({ items }) => [items],
 
-  apply({ programme, shifts, sales, locality }, command, slot, index) {
-    const wanted = new Map<Pool, number>();
-    const lines: Omit<SaleItem, 'tickets'>[] = [];
-    let total = 0;
-    for (const { event, category, n } of command.items) {
-      const pool = programme.get(event);
-      if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, programme.ids));
-      const closed = notOnSale('buy', pool);
-      if (closed !== null) return closed;
-      const categoryIndex = pool.indexOf(category);
-      if (categoryIndex === -1) return refused('buy', 'unknown_category', unknownCategory(pool, category));
-      const { price } = pool.spec.categories[categoryIndex]!;
-      wanted.set(pool, (wanted.get(pool) ?? 0) + n);
-      lines.push({ pool, categoryIndex, price });
-      total += price * n;
-    }
+  apply(state, command, slot, index) {
+    const { programme, shifts, sales, locality } = state;
+    const order = orderOf(state, command);
+    if ('ok' in order) return order;
+    const { wanted, lines, total } = order;
     const held = command.hold === undefined ? null : programme.hold(command.hold);
     if (command.hold !== undefined && (held === null || !wanted.has(held.pool))) return unknownHold('buy', command.hold);
-    for (const [pool, n] of wanted) {
-      const short = tooFew('buy', pool, pool === held?.pool ? pool.leftWith(held.hold) : pool.left, n);
+    const demands = [...wanted].map(([pool, n]) => ({
+      pool,
+      n,
+      available: pool === held?.pool ? pool.availableWith(held.hold) : pool.available,
+    }));
+    for (const demand of demands) {
+      const short = tooFew(state, command, demand);
       if (short !== null) return short;
     }
     for (const { pool, categoryIndex } of lines) {
@@ -49,13 +43,13 @@ export const buy: Meaning<BuyCommand> = {
       if (left === 0) return refused('buy', 'sold_out', say('category_sold_out', name, pool.spec.name));
       if (n > left) return refused('buy', 'not_enough', say('category_not_enough', name, pool.spec.name, left, n));
     }
-    const { expects } = command;
     const { currency } = locality!;
-    if (expects !== undefined && expects !== total) return refused('buy', 'price_changed', say('price_changed', total, expects, currency));
-    const payment = settle('buy', command.payment, total, currency);
+    const payment = paymentFor(command, total, currency);
     if ('ok' in payment) return payment;
     const { requestId, kiosk, clerk, at, shift = null, secret = 0 } = command;
     if (shift !== null && !shifts.isOpen(shift)) return notOpen('buy', shift, shifts.view(shift));
+    const recalled = recall(state, command, demands);
+    if (recalled !== null) return recalled;
     if (held !== null) {
       held.pool.holds.take(held.hold, wanted.get(held.pool));
       programme.retimed();
@@ -69,13 +63,44 @@ export const buy: Meaning<BuyCommand> = {
   },
 };
 
+/** What a buy asks for, at today's prices. */
+interface Order {
+  /** Number of tickets of each event. */
+  readonly wanted: ReadonlyMap<Pool, number>;
+  /** One per item. */
+  readonly lines: readonly Omit<SaleItem, 'tickets'>[];
+  /** Cents. */
+  readonly total: number;
+}
+
+/** Refused if something in it is not on sale. */
+export function orderOf({ programme }: State, command: BuyCommand): Order | Refused {
+  const wanted = new Map<Pool, number>();
+  const lines: Omit<SaleItem, 'tickets'>[] = [];
+  let total = 0;
+  for (const { event, category, n } of command.items) {
+    const pool = programme.get(event);
+    if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, programme.ids));
+    const closed = notOnSale('buy', pool);
+    if (closed !== null) return closed;
+    const categoryIndex = pool.indexOf(category);
+    if (categoryIndex === -1) return refused('buy', 'unknown_category', unknownCategory(pool, category));
+    const { price } = pool.spec.categories[categoryIndex]!;
+    wanted.set(pool, (wanted.get(pool) ?? 0) + n);
+    lines.push({ pool, categoryIndex, price });
+    total += price * n;
+  }
+  return { wanted, lines, total };
+}
+
+/** How a buy is paid. Refused if the customer was told another total. */
+export function paymentFor({ expects, payment }: BuyCommand, total: number, currency: string): Paid | Refused {
+  if (expects !== undefined && expects !== total) return refused('buy', 'price_changed', say('price_changed', total, expects, currency));
+  return pay('buy', payment, total, currency);
+}
+
 /** How a total is paid, or why it can't be. */
-export function settle(
-  op: Command['op'],
-  payment: Payment | undefined,
-  total: number,
-  currency: string,
-): Paid | Extract<CommandResult, { ok: false }> {
+export function pay(op: Command['op'], payment: Payment | undefined, total: number, currency: string): Paid | Refused {
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
   if (kind === 'free' && total > 0) return refused(op, 'not_paid', say('not_free', total, currency));
   if (payment?.kind === 'split') {

@@ -2,13 +2,14 @@ import type { ChangeCommand } from '../../../shared/commands/change';
 import { say } from '../../../shared/said';
 import { refused, withdrawn } from '../refusals';
 import type { Meaning } from './meaning';
+import { lent } from './recall';
 
 /** The leader has decided what becomes of the change; the log carries its answer. */
 export const change: Meaning<ChangeCommand> = {
   // A kiosk's id is its identity, and each kiosk fills in the address that it knows: with another one it is the same addition.
   contents: ({ change: what }) => [what.kind, what.kiosk, ...(what.kind === 'address' ? [what.host, what.port] : [])],
 
-  apply(_, { change: { kind, kiosk }, outcome }, slot) {
+  apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {
     switch (outcome) {
       case 'already':
       case 'done':
@@ -17,6 +18,12 @@ export const change: Meaning<ChangeCommand> = {
         return refused('change', 'change_pending', say('change_pending'));
       case 'unknown_kiosk':
         return refused('change', 'unknown_kiosk', say('no_member', kiosk));
+      case 'lent':
+        reserves.recallFrom(kiosk, now);
+        return lent(
+          'change',
+          reserves.open.filter((reserve) => reserve.kiosk === kiosk),
+        );
       case 'withdrawn':
         return withdrawn();
       case 'not_allowed':

@@ -1,14 +1,16 @@
+import type { CommandResult } from '../../../shared/answers';
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import { say } from '../../../shared/said';
 import { placeOf } from '../places';
 import { refused, unknownSale } from '../refusals';
+import type { PaperTable } from '../sales';
 import type { Meaning } from './meaning';
 
 /** The paper is there or certainly not, whatever has become of the sale since. */
-export const confirm: Meaning<ConfirmCommand> = {
+export const confirm = {
   contents: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
-  apply({ sales }, { sale: id, receipt, tickets, missing }, slot) {
+  apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
     const sale = sales.find(id);
     const places = sale === null ? [-1] : tickets.map(({ event, number }) => placeOf(sale, event, number));
     if (sale === null || places.includes(-1)) return unknownSale('confirm', id);
@@ -21,4 +23,4 @@ export const confirm: Meaning<ConfirmCommand> = {
     }
     return { ok: true, op: 'confirm', sale: id, slot };
   },
-};
+} satisfies Meaning<ConfirmCommand>;

@@ -56,7 +56,12 @@ type Changed = Extract<EventCommand['action'], { kind: 'change' }>;
 function change(pool: Pool, action: Changed, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
   const { smallest } = pool;
-  if (capacity !== undefined && capacity < smallest) return refused('event', 'not_allowed', say('below_sold', smallest, pool.spec.name));
+  if (capacity !== undefined && capacity < smallest)
+    return refused(
+      'event',
+      'not_allowed',
+      pool.lent > 0 ? say('below_lent', smallest, pool.spec.name) : say('below_sold', smallest, pool.spec.name),
+    );
   const twice = repeated(categories ?? []);
   if (twice !== null) return refused('event', 'not_allowed', say('category_twice', twice));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
@@ -79,6 +84,7 @@ function change(pool: Pool, action: Changed, now: number): CommandResult | null 
   if (name !== undefined) pool.rename(name);
   if (times.length > 0) pool.schedule(Object.fromEntries(times), now);
   if (action.reentry !== undefined) pool.allowReentry(action.reentry);
+  if (action.keep !== undefined) pool.keep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
   if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.price([...forSale.values()]);
   return null;

@@ -1,8 +1,9 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
 import { momentOf } from '../../../shared/life';
 import { say } from '../../../shared/said';
-import { notOnSale, refused, tooFew, unknownEvent, unknownHold } from '../refusals';
+import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
 import type { Meaning } from './meaning';
+import { recall, tooFew } from './recall';
 
 /** Holds that an event can have at a time. */
 const MAX_HOLDS = 200;
@@ -11,7 +12,9 @@ export const hold: Meaning<HoldCommand> = {
   // A repeat may read `18:30` as another day.
   contents: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
 
-  apply({ programme, now }, { action }, slot, index) {
+  apply(state, command, slot, index) {
+    const { programme, now } = state;
+    const { action } = command;
     if (action.kind === 'release') {
       const found = programme.hold(action.hold);
       if (found === null) return unknownHold('hold', action.hold);
@@ -32,12 +35,15 @@ export const hold: Meaning<HoldCommand> = {
     const { event, n, until } = action;
     const pool = programme.get(event);
     if (pool === undefined) return refused('hold', 'unknown_event', unknownEvent(event, programme.ids));
-    const refusal = notOnSale('hold', pool) ?? tooFew('hold', pool, pool.left, n);
+    const demand = { pool, n, available: pool.available };
+    const refusal = notOnSale('hold', pool) ?? tooFew(state, command, demand);
     if (refusal !== null) return refusal;
     if (now >= momentOf(until)) return refused('hold', 'too_late', say('hold_past'));
     if (momentOf(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
       return refused('hold', 'too_late', say('hold_after_sales', pool.spec.name));
     if (pool.holds.all.length >= MAX_HOLDS) return refused('hold', 'not_allowed', say('holds_full', pool.spec.name, MAX_HOLDS));
+    const recalled = recall(state, command, [demand]);
+    if (recalled !== null) return recalled;
     const id = `${slot}.${index}`;
     pool.holds.add({ id, n, for: action.for, until });
     programme.retimed();

@@ -7,10 +7,13 @@ import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { event } from './event';
 import { hold } from './hold';
+import { lend } from './lend';
 import type { Meaning } from './meaning';
 import { payment } from './payment';
 import { print } from './print';
+import { importSale, settle } from './settle';
 import { voidSale } from './void';
+import { writeOff } from './writeOff';
 
 /** What takes more than a few lines has a file of its own. */
 const MEANINGS: { readonly [Op in Command['op']]: Meaning<Extract<Command, { op: Op }>> } = {
@@ -22,10 +25,14 @@ const MEANINGS: { readonly [Op in Command['op']]: Meaning<Extract<Command, { op:
   confirm,
   event,
   hold,
+  import: importSale,
+  lend,
   payment,
   print,
+  settle,
   shift: { contents: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
   void: voidSale,
+  'write-off': writeOff,
 };
 
 export function meaningOf({ op }: Command): Meaning<Command> {

@@ -5,6 +5,7 @@ import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
 import type { Programme } from '../programme';
 import type { Requests } from '../requests';
+import type { Reserves } from '../reserves';
 import type { Sales } from '../sales';
 import type { Shifts } from '../shifts';
 import type { UndoneSales } from '../undone';
@@ -22,6 +23,9 @@ export interface State {
   readonly clerks: Clerks;
   readonly shifts: Shifts;
   readonly requests: Requests;
+  readonly reserves: Reserves;
+  /** Whether this incarnation is in the newest configuration. */
+  isMember(incarnation: string): boolean;
 }
 
 /** What a command in the log means. */

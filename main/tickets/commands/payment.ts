@@ -4,7 +4,7 @@ import { takingsOf } from '../../../shared/takings';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import { saleId, ticketsOf, totalOf } from '../sales';
 import { notOpen } from '../shifts';
-import { settle } from './buy';
+import { pay } from './buy';
 import type { Meaning } from './meaning';
 
 /** The report of a closed shift never changes, and a refund gives back what was paid. So it is corrected before both. */
@@ -20,7 +20,7 @@ export const payment: Meaning<PaymentCommand> = {
     if (shift !== null && !shifts.isOpen(shift)) return notOpen('payment', shift, shifts.view(shift));
     const { currency } = locality!;
     const total = totalOf(sale);
-    const paid = settle('payment', command.payment, total, currency);
+    const paid = pay('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
     const trades = [sale.payment, paid].map((one) => ({
       kind: one.kind,

@@ -1,16 +1,18 @@
+import type { CommandResult } from '../../../shared/answers';
 import type { PrintCommand } from '../../../shared/commands/print';
 import { placeOf } from '../places';
 import { notLive, refunded, unknownSale } from '../refusals';
+import type { PaperTable } from '../sales';
 import type { Meaning } from './meaning';
 
 /**
  * Only tickets of a live sale are claimed, and each claim is counted, whatever becomes of the page. A receipt says
  * what was paid once, whatever became of the sale.
  */
-export const print: Meaning<PrintCommand> = {
+export const print = {
   contents: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
 
-  apply({ sales }, { sale: id, receipt, tickets }, slot) {
+  apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets }, slot): CommandResult {
     const sale = sales.find(id);
     if (sale === null) return unknownSale('print', id);
     if (receipt === true) return { ok: true, op: 'print', sale: id, copies: [sales.claimReceipt(sale)], slot };
@@ -22,4 +24,4 @@ export const print: Meaning<PrintCommand> = {
     const copies = places.map((place) => sales.claim(sales.find(id)!, place));
     return { ok: true, op: 'print', sale: id, copies, slot };
   },
-};
+} satisfies Meaning<PrintCommand>;

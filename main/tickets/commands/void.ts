@@ -4,6 +4,7 @@ import { say } from '../../../shared/said';
 import { refundOf } from '../../../shared/takings';
 import { placeOf } from '../places';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
+import { reserveOfSale } from '../reserves';
 import { partOf, placesLeft, saleId, soldItems, ticketsOf, totalOf } from '../sales';
 import { notOpen } from '../shifts';
 import type { Meaning } from './meaning';
@@ -16,6 +17,8 @@ export const voidSale: Meaning<VoidCommand> = {
   apply(state, command, slot) {
     const { sales, shifts, locality } = state;
     const sale = sales.find(command.sale);
+    const reserve = sale === null ? state.reserves.get(reserveOfSale(command.sale)) : undefined;
+    if (reserve !== undefined) return refused('void', 'unknown_sale', say('sale_unreported', command.sale, reserve.kiosk));
     if (sale === null) return unknownSale('void', command.sale);
     if (sale.status !== 'live') return notLive('void', sale);
     const { clerk, kiosk, at } = command;

@@ -1,0 +1,129 @@
+import type { CommandResult } from '../../shared/answers';
+import { RESERVES_VERSION } from '../../shared/constants';
+import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/reserves';
+import type { Command } from '../../shared/values';
+import type { Millis } from '../paxos';
+import { numbersIn, reserveOfSale } from '../tickets';
+import type { LedgerWriter } from './ledgerWriter';
+import type { ReserveParts } from './reserveParts';
+
+/** Unless somebody waits for it, a reserve is closed only after this long with a leader. On a flapping link it stays open. */
+const STEADY_MS = 2_000;
+/** Commands that kiosks give by themselves: how their ids begin, and their clerk. */
+const OWN = 'auto:';
+const CLERK = 'kiosk';
+
+/** Whether a kiosk gave this command by itself. It decides anew after a restart, and no clerk is asked about it. */
+export function isAutomatic({ requestId, clerk }: Command): boolean {
+  return requestId.startsWith(OWN) && clerk === CLERK;
+}
+
+type Contents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
+
+/**
+ * Keeps this kiosk's reserve: it closes the reserve, settles it, and asks for the next one. Each step follows from the applied log and
+ * the ledger, so a restart continues where the kiosk was. One command is under way at a time.
+ */
+export class Borrower {
+  reported: OwnReserve['reported'] = null;
+  private asked: Command | null = null;
+  private counter = 0;
+  private ledSince: Millis | null = null;
+
+  constructor(
+    private readonly parts: ReserveParts,
+    private readonly writer: LedgerWriter,
+  ) {}
+
+  onApplied(command: Command, result: CommandResult): void {
+    if (command.requestId !== this.asked?.requestId) return;
+    this.asked = null;
+    if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
+    for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.writer.ledger.skip(sale);
+    const { reserve } = command;
+    const before = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
+    this.reported = { reserve, sales: before.sales + result.sales.length, notes: [...before.notes, ...result.notes] };
+  }
+
+  /** A snapshot may have skipped the entry of the command. */
+  onInstalled(): void {
+    if (this.asked !== null) this.parts.tell({ type: 'withdraw', requestId: this.asked.requestId });
+    this.asked = null;
+  }
+
+  /** @param hurry a client waits for the report */
+  review(hurry: boolean): void {
+    const { replica, tickets, config, rules, now, tell } = this.parts;
+    this.ledSince = replica.selling ? (this.ledSince ?? now()) : null;
+    if (this.ledSince === null || this.asked !== null || tickets().commandsVersion < RESERVES_VERSION) return;
+    if (!rules.maySettle(this.writer.ledger.length, this.writer.durable)) return;
+    const contents = this.fromSiteFile() ?? this.next(hurry || now() - this.ledSince >= STEADY_MS);
+    if (contents === null) return;
+    this.counter += 1;
+    const { kiosk } = config.self;
+    const requestId = `${OWN}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
+    this.asked = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.siteTime };
+    tell({ type: 'propose', command: this.asked });
+  }
+
+  /** What the site file says and the log does not know yet. */
+  private fromSiteFile(): Contents | null {
+    const { config, tickets, replica, now } = this.parts;
+    const { reserves, programme } = tickets();
+    const stolen = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
+    if (stolen !== undefined) return { op: 'write-off', reserve: stolen.id, soldUpTo: 'stolen' };
+    const event = config.events.find(({ id, keep }) => keep && programme.get(id) && programme.get(id)!.spec.keep === undefined);
+    if (event === undefined || replica.view(now()).role !== 'leader') return null;
+    return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
+  }
+
+  /** The next command; null for none, or if a record has to be durable first. @param steady there is time for what is not urgent */
+  private next(steady: boolean): Contents | null {
+    const { config, tickets } = this.parts;
+    const { ledger } = this.writer;
+    const { incarnation } = config.self;
+    const held = tickets().reserves.heldBy(incarnation);
+    const unreported = ledger.unreported();
+    // The log may not show the reserve of an unreported sale: after a restart, or a recovery.
+    const reserve = unreported[0] === undefined ? held?.id : reserveOfSale(unreported[0].sale);
+    if (reserve === undefined) return this.lend();
+    if (ledger.isClosed(reserve)) {
+      const sales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
+      return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: sales.length <= REPORTED_MAX };
+    }
+    const size = held === undefined ? 'right' : this.sizeOf(held);
+    if (size === 'large' || !ledger.inUse || (steady && (size === 'small' || unreported.length > 0)))
+      this.writer.write({ t: 'closed', reserve });
+    return null;
+  }
+
+  private lend(): Contents | null {
+    const { config, tickets } = this.parts;
+    const { kiosk, incarnation } = config.self;
+    const { reserves, now } = tickets();
+    const { inUse } = this.writer.ledger;
+    if (reserves.shares(kiosk, now).size === 0 || !tickets().isMember(incarnation)) {
+      if (inUse) this.writer.write({ t: 'ended' });
+      return null;
+    }
+    const certificate = config.certificate();
+    if (config.isRevoked(certificate)) return null;
+    if (inUse) return { op: 'lend', incarnation, certificate, after: reserves.newestOf(kiosk) };
+    this.writer.write({ t: 'begun', uid: config.uid });
+    return null;
+  }
+
+  /**
+   * Compares a reserve with the share that this kiosk would get now. It is large above `keep` or twice the share, so always after a
+   * recall. It is small below half the share, or below `keep` if the pool has enough for that.
+   */
+  private sizeOf(held: Reserve): 'large' | 'small' | 'right' {
+    const { reserves, programme, now } = this.parts.tickets();
+    const shares = reserves.shares(held.kiosk, now, held);
+    const keep = (event: string) => programme.get(event)!.spec.keep ?? 0;
+    const isLarge = held.items.some(({ event, tickets }) => tickets.length > Math.min(keep(event), 2 * (shares.get(event) ?? 0)));
+    if (isLarge || shares.size === 0 || held.state !== 'open') return 'large';
+    const isSmall = [...shares].some(([event, share]) => numbersIn(held, event).length < (share === keep(event) ? share : share / 2));
+    return isSmall ? 'small' : 'right';
+  }
+}

@@ -1,0 +1,113 @@
+import type { CommandResult } from '../../shared/answers';
+import type { BuyCommand } from '../../shared/commands/buy';
+import type { RequestId } from '../../shared/commands/fields';
+import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/reserves';
+import type { Command } from '../../shared/values';
+import { Ledger, type Refused } from '../tickets';
+import { Borrower, isAutomatic } from './borrower';
+import type { Event } from './effects';
+import { LedgerWriter } from './ledgerWriter';
+import { Recalls } from './recalls';
+import type { ReserveParts } from './reserveParts';
+import { Seller } from './seller';
+
+/** What a kiosk has to know after a power cut to sell alone: its reserve, the prices, the clerks and their drawers. */
+const NEEDED_ALONE: ReadonlySet<Command['op']> = new Set(['lend', 'event', 'clerk', 'shift']);
+
+/** This kiosk's part in the reserves (docs/reserves.md). It sees each event before the replica does, and each applied command. */
+export class Escrow {
+  readonly ledger: Ledger;
+  private readonly writer: LedgerWriter;
+  private readonly seller: Seller;
+  private readonly borrower: Borrower;
+  private readonly recalls: Recalls;
+  /** The borrower and the recalls have something to look at. Plain sales leave that to the next tick. */
+  private isDue = false;
+
+  constructor(
+    private readonly parts: ReserveParts,
+    records: readonly LedgerRecord[],
+  ) {
+    this.ledger = new Ledger(parts.tickets, records);
+    this.writer = new LedgerWriter(parts, this.ledger);
+    this.seller = new Seller(parts, this.writer, (id) => this.recalls.hasDeparted(id));
+    this.borrower = new Borrower(parts, this.writer);
+    this.recalls = new Recalls(parts, this.ledger);
+  }
+
+  /** Buys are sold from the reserve. */
+  get alone(): boolean {
+    return this.seller.alone;
+  }
+
+  /** The log shows a reserve of this incarnation, which asks for none before it has a ledger. */
+  get lostLedger(): boolean {
+    return this.ledger.length === 0 && this.parts.tickets().reserves.heldBy(this.parts.config.self.incarnation) !== undefined;
+  }
+
+  /** Null if this kiosk has never asked for a reserve. */
+  view(): OwnReserve | null {
+    const { ledger, alone } = this;
+    if (ledger.length === 0) return null;
+    const { reserve } = this.seller;
+    const left = reserve?.items.map(({ event }) => ({ event, n: ledger.unsold(reserve, event).length })) ?? [];
+    return { alone, left, unreported: ledger.unreported().map(({ sale }) => sale), reported: this.borrower.reported };
+  }
+
+  /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
+  refusalOf(command: BuyCommand): Refused | null {
+    return this.seller.refusalOf(command);
+  }
+
+  /** Whether the holder of a reserve is known to run. */
+  reaches(reserve: Reserve): boolean {
+    return this.recalls.reaches(reserve);
+  }
+
+  /** The clients' commands whose outcome is unknown. @param sent those that the replica knows of */
+  pending(sent: readonly Command[]): readonly Command[] {
+    const byId = new Map([...sent, ...this.recalls.pending].map((command) => [command.requestId, command]));
+    return [...byId.values()].filter((command) => !isAutomatic(command) && this.ledger.ofRequest(command.requestId) === undefined);
+  }
+
+  /** @returns true if the replica must not get this event */
+  intercepts(event: Event): boolean {
+    if (event.type === 'propose') return this.seller.intercepts(event.command) || this.recalls.intercepts(event.command);
+    if (event.type === 'withdraw') {
+      this.seller.onWithdrawn(event.requestId);
+      this.recalls.onWithdrawn(event.requestId);
+    }
+    if (event.type === 'recorded') this.writer.onRecorded();
+    this.isDue ||= event.type === 'tick' || event.type === 'recorded';
+    return false;
+  }
+
+  onDeparted(id: RequestId): void {
+    this.recalls.onDeparted(id);
+  }
+
+  onApplied(command: Command, result: CommandResult): void {
+    if (result.ok || result.reason !== 'lent') this.seller.onAnswered(command.requestId);
+    this.recalls.onApplied(command, result);
+    this.borrower.onApplied(command, result);
+    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.parts.tell({ type: 'save-chosen' });
+    this.isDue ||= !result.ok || result.op !== 'buy';
+  }
+
+  onInstalled(): void {
+    this.seller.onInstalled();
+    this.recalls.onInstalled();
+    this.borrower.onInstalled();
+  }
+
+  /** Runs after every step of the replica. */
+  review(): void {
+    this.seller.review();
+    if (this.isDue) {
+      this.isDue = false;
+      this.recalls.review();
+      this.borrower.review(this.seller.awaitsReport);
+    }
+    this.writer.flush();
+  }
+}

@@ -1,0 +1,138 @@
+import type { CommandResult } from '../../shared/answers';
+import type { RequestId } from '../../shared/commands/fields';
+import { InTransit } from '../../shared/inTransit';
+import type { Reserve } from '../../shared/reserves';
+import type { Command } from '../../shared/values';
+import type { Millis } from '../paxos';
+import type { Ledger, Recalling } from '../tickets';
+import type { ReserveParts } from './reserveParts';
+
+/** A command waits this long for the reserve of a kiosk that is not reached. */
+const RECALL_MS = 1_000;
+/** And this long for that of a kiosk that is reached: its disk may hang. */
+const PATIENCE_MS = 10_000;
+
+interface Recall {
+  /** The last try. */
+  command: Recalling;
+  startedAt: Millis;
+  /** The reserves that the last try recalled, and when; null while a try is under way. */
+  awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
+}
+
+/** Tries this kiosk's commands again after the result `lent`, until the log has a final answer. */
+export class Recalls {
+  /** Unanswered commands that may get that result, and whether they have left this kiosk. */
+  private readonly asked = new InTransit<RequestId, { readonly command: Recalling; departed: boolean }>();
+  private readonly recalls = new Map<RequestId, Recall>();
+  /** Reserves that did not come back within PATIENCE_MS. The next customers do not wait that long again. */
+  private readonly stuck = new Set<string>();
+
+  constructor(
+    private readonly parts: ReserveParts,
+    private readonly ledger: Ledger,
+  ) {
+    for (const command of parts.replica.view(0).pending) {
+      this.intercepts(command);
+      this.onDeparted(command.requestId);
+    }
+  }
+
+  /** The commands whose outcome depends on a recall. */
+  get pending(): readonly Command[] {
+    return [...this.recalls.values()].map(({ command }) => command);
+  }
+
+  /** A client gives a command. @returns true if the replica must not get it, because it is being tried already */
+  intercepts(command: Command): boolean {
+    const mayRecall = command.op === 'buy' || command.op === 'hold' || (command.op === 'change' && command.change.kind === 'remove');
+    if (mayRecall && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, departed: false });
+    return this.recalls.has(command.requestId);
+  }
+
+  hasDeparted(id: RequestId): boolean {
+    return this.asked.get(id)?.departed === true;
+  }
+
+  onDeparted(id: RequestId): void {
+    const asked = this.asked.get(id);
+    if (asked !== undefined) asked.departed = true;
+  }
+
+  /** A command that has left this kiosk may still complete, as its client was told. */
+  onWithdrawn(id: RequestId): void {
+    const recall = this.recalls.get(id);
+    if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.parts.now() };
+    else if (this.asked.get(id)?.departed === false) this.asked.delete(id);
+  }
+
+  onApplied({ requestId }: Command, result: CommandResult): void {
+    if (!result.ok && result.reason === 'lent') this.waitFor(requestId, result.reserves ?? []);
+    else this.forget(requestId);
+  }
+
+  /** A snapshot may have skipped any result. */
+  onInstalled(): void {
+    const tickets = this.parts.tickets();
+    for (const [id, { command, departed }] of this.asked) {
+      if (tickets.answer(command) !== null) this.forget(id);
+      else if (departed && tickets.reserves.state() !== null && this.parts.replica.isSending(id)) this.waitFor(id, []);
+    }
+  }
+
+  review(): void {
+    const { tickets, replica } = this.parts;
+    for (const [id, recall] of this.recalls) {
+      // It may have been cancelled, or sold from this kiosk's own reserve.
+      if (tickets().answer(recall.command) !== null || this.ledger.ofRequest(id) !== undefined) this.forget(id);
+      else if (replica.selling) this.retryIfDue(recall);
+      // Without a leader nobody can settle, so that time does not count.
+      else recall.startedAt = this.parts.now();
+    }
+  }
+
+  /** Whether the holder of a reserve is this kiosk, or answers it directly or through another one. */
+  reaches({ kiosk, incarnation }: Reserve): boolean {
+    const { config, replica, now, tickets } = this.parts;
+    if (!tickets().isMember(incarnation)) return false;
+    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation;
+    const peers = replica.view(now()).peers.filter(({ reached }) => reached);
+    const direct = peers.find((peer) => peer.kiosk === kiosk);
+    return direct === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : direct.incarnation === incarnation;
+  }
+
+  private waitFor(id: RequestId, reserves: readonly string[]): void {
+    const command = this.asked.get(id)?.command;
+    if (command === undefined) return;
+    const now = this.parts.now();
+    // The result may be that of another kiosk's try. From here on this one may take effect, too.
+    this.onDeparted(id);
+    this.parts.emit({ type: 'departed', id });
+    this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
+  }
+
+  private retryIfDue(recall: Recall): void {
+    const { tickets, now, tell } = this.parts;
+    const { awaited, command, startedAt } = recall;
+    if (awaited === null) return;
+    const missing = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
+    const waited = now() - startedAt;
+    if (waited >= PATIENCE_MS) for (const { id } of missing) this.stuck.add(id);
+    const away = missing.filter((reserve) => this.stuck.has(reserve.id) || !this.reaches(reserve));
+    const someAreBack = missing.length === 0 || missing.length < awaited.reserves.length;
+    const noMoreWillCome = away.length === missing.length;
+    const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_MS;
+    if (!isDue) return;
+    const without = waited >= RECALL_MS ? away : [];
+    // With the same `at`, the leader would drop it as a copy of the last try.
+    recall.command = { ...command, at: command.at + 1, without: without.map(({ id }) => id) };
+    recall.awaited = null;
+    tell({ type: 'withdraw', requestId: command.requestId });
+    tell({ type: 'propose', command: recall.command });
+  }
+
+  private forget(id: RequestId): void {
+    this.asked.delete(id);
+    this.recalls.delete(id);
+  }
+}

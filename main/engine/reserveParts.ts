@@ -1,0 +1,16 @@
+import type { Input, Millis, Replica } from '../paxos';
+import type { Tickets } from '../tickets';
+import type { Effect, EngineConfig } from './effects';
+import type { EngineRules } from './rules';
+
+/** What the parts that deal with reserves need of the engine. */
+export interface ReserveParts {
+  readonly config: EngineConfig;
+  readonly rules: EngineRules;
+  readonly replica: Pick<Replica, 'selling' | 'electing' | 'siteTime' | 'view' | 'isSending'>;
+  readonly tickets: () => Tickets;
+  readonly now: () => Millis;
+  /** The replica gets this input before the current step ends. */
+  readonly tell: (input: Extract<Input, { type: 'propose' | 'withdraw' | 'save-chosen' }>) => void;
+  readonly emit: (effect: Effect) => void;
+}

@@ -1,0 +1,178 @@
+import type { BuyCommand } from '../../shared/commands/buy';
+import type { RequestId } from '../../shared/commands/fields';
+import { InTransit } from '../../shared/inTransit';
+import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/reserves';
+import { say } from '../../shared/said';
+import type { Command } from '../../shared/values';
+import { CLOCK_OFF_MS, type Millis } from '../paxos';
+import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
+import type { LedgerWriter } from './ledgerWriter';
+import type { ReserveParts } from './reserveParts';
+
+/** A buy waits until the kiosk has been without a leader for this long. It is less than the time after which a client hears `no_majority`. */
+const ALONE_MS = 500;
+/** A kiosk that reaches a majority waits this long for the election. */
+const ELECTION_MS = 2_000;
+
+/** Sells and prints from this kiosk's reserve while no leader is reached. A kiosk that is wrong about being cut off does no harm. */
+export class Seller {
+  /** Buys that a client waits for. */
+  private readonly buys = new InTransit<RequestId, BuyCommand>();
+  /** Commands that the replica has not seen, because they concern the ledger. */
+  private waiting: Command[] = [];
+  /** When a leader was last reached, or this run began. */
+  private ledAt: Millis | null = null;
+  /** If this machine's clock was wrong then: the site's time minus the monotonic clock. */
+  private epoch: number | null = null;
+  private readonly ledger: Ledger;
+  /** Requests that were open when this run began. An earlier run may have answered them, so they are never sold alone. */
+  private readonly inherited: ReadonlySet<RequestId>;
+
+  constructor(
+    private readonly parts: ReserveParts,
+    private readonly writer: LedgerWriter,
+    private readonly hasDeparted: (id: RequestId) => boolean,
+  ) {
+    this.ledger = writer.ledger;
+    this.inherited = new Set(parts.replica.view(0).pending.map(({ requestId }) => requestId));
+  }
+
+  /** The reserve that this kiosk may sell from: open in its log, and not closed in its ledger. */
+  get reserve(): Reserve | null {
+    const { config, tickets } = this.parts;
+    const { incarnation } = config.self;
+    const reserve = tickets().reserves.heldBy(incarnation);
+    if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
+    return tickets().isMember(incarnation) && !config.isRevoked(reserve.certificate) ? reserve : null;
+  }
+
+  /** Buys are sold from the reserve. */
+  get alone(): boolean {
+    const { replica, config } = this.parts;
+    if (this.reserve === null || replica.selling) return false;
+    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && config.maySellAlone();
+  }
+
+  /** A client waits until this kiosk's sales are reported. */
+  get awaitsReport(): boolean {
+    return this.waiting.length > 0;
+  }
+
+  /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
+  refusalOf(command: BuyCommand): Refused | null {
+    const planned = this.alone ? this.plan(command) : null;
+    return planned !== null && 'ok' in planned ? planned : null;
+  }
+
+  /** A client gives a command. @returns true if the replica must not get it now */
+  intercepts(command: Command): boolean {
+    const isOwn =
+      this.ledger.length > 0 &&
+      (this.ledger.answer(command) !== null || this.unreportedIn(command) !== null || this.missedBy(command) !== null);
+    if (isOwn) this.waiting.push(command);
+    else if (command.op === 'buy' && !this.buys.has(command.requestId)) this.buys.set(command.requestId, command);
+    return isOwn;
+  }
+
+  /** No client waits for this request any more. */
+  onWithdrawn(id: RequestId): void {
+    this.buys.delete(id);
+    this.waiting = this.waiting.filter(({ requestId }) => requestId !== id);
+  }
+
+  /** The log has answered this request. */
+  onAnswered(id: RequestId): void {
+    this.buys.delete(id);
+  }
+
+  /** A snapshot may have answered any buy. */
+  onInstalled(): void {
+    for (const [id, command] of this.buys) if (this.parts.tickets().answer(command) !== null) this.buys.delete(id);
+  }
+
+  /** Runs after every step. */
+  review(): void {
+    const { replica, config, now } = this.parts;
+    this.ledAt ??= now();
+    if (this.ledger.length === 0) return;
+    if (replica.selling) {
+      this.ledAt = now();
+      this.epoch = Math.abs(replica.siteTime - config.clock()) > CLOCK_OFF_MS ? replica.siteTime - now() : null;
+    }
+    this.waiting = this.waiting.filter((command) => !this.handle(command));
+    if (this.leaderlessMs >= ALONE_MS && this.alone) for (const command of this.buys.values()) this.sell(command);
+  }
+
+  private get leaderlessMs(): Millis {
+    return this.ledAt === null ? 0 : this.parts.now() - this.ledAt;
+  }
+
+  private plan(command: BuyCommand): ReserveSale | Refused {
+    const { replica, tickets, now } = this.parts;
+    const time = this.epoch === null ? replica.siteTime : Math.round(this.epoch + now());
+    return this.ledger.planSale(command, this.reserve!, Math.max(time, tickets().now));
+  }
+
+  /** A buy that can't be sold here goes on waiting for a leader. */
+  private sell(command: BuyCommand): void {
+    const { replica, tickets, now, tell } = this.parts;
+    const { requestId } = command;
+    const sale = this.plan(command);
+    if ('ok' in sale) return;
+    this.buys.delete(requestId);
+    const isBeingCancelled = replica.view(now()).pending.some((other) => cancelledBy(other) === requestId);
+    if (isBeingCancelled || this.inherited.has(requestId) || tickets().answer(command) !== null) return;
+    // Give up the try through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
+    tell({ type: 'withdraw', requestId });
+    this.record(command, { t: 'sale', sale: this.hasDeparted(requestId) ? { ...sale, gaveUp: true } : sale });
+  }
+
+  /** @returns false if the command has to wait for the report */
+  private handle(command: Command): boolean {
+    const { ledger, writer, parts } = this;
+    const known = ledger.answer(command);
+    const made = this.unreportedIn(command);
+    const missed = this.missedBy(command);
+    if (known !== null) writer.answer(command, known);
+    else if (missed !== null) writer.answer(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...say('sold_alone', missed) });
+    else if (made === null) parts.tell({ type: 'propose', command });
+    else if ((command.op === 'print' || command.op === 'confirm') && !ledger.isClosed(reserveOfSale(made.sale))) {
+      const page = ledger.planPage(command, made);
+      if ('ok' in page) writer.answer(command, page);
+      else this.record(command, page);
+    } else return false;
+    return true;
+  }
+
+  private record(command: Command, record: LedgerRecord): void {
+    this.writer.write(record);
+    this.writer.answer(command, this.ledger.answer(command)!);
+  }
+
+  /** The sale from the reserve that a cancel means and would miss: it can't be reported now, or the log has it under another request id. */
+  private missedBy(command: Command): string | null {
+    const made = command.op === 'cancel' ? this.ledger.ofRequest(command.target) : undefined;
+    if (made === undefined) return null;
+    const sale = this.parts.tickets().sales.reported(made);
+    return (sale === null ? !this.parts.replica.selling : sale.requestId !== made.requestId) ? made.sale : null;
+  }
+
+  /** An unreported sale without which the log would answer this command wrongly; null for none. */
+  private unreportedIn(command: Command): ReserveSale | null {
+    const { ledger } = this;
+    switch (command.op) {
+      case 'print':
+      case 'confirm':
+        return ledger.unreportedSale(command.sale);
+      case 'cancel':
+        return ledger.unreportedSale(ledger.ofRequest(command.target)?.sale ?? '');
+      // These depend on the cash in the drawer.
+      case 'void':
+      case 'payment':
+      case 'shift':
+        return ledger.unreported()[0] ?? null;
+      default:
+        return null;
+    }
+  }
+}

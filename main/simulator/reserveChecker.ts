@@ -1,0 +1,185 @@
+import type { CommandResult } from '../../shared/answers';
+import type { BuyResult } from '../../shared/commands/buy';
+import type { LendCommand, LendResult } from '../../shared/commands/lend';
+import type { Report } from '../../shared/commands/settle';
+import type { Message } from '../../shared/messages';
+import type { Numbers, ReserveSale } from '../../shared/reserves';
+import { type Command, commandsOf } from '../../shared/values';
+import type { Tickets } from '../tickets';
+import { type Books, ticketNames } from './books';
+import type { SimulatedKiosk } from './kiosk';
+import { demand } from './violation';
+
+/**
+ * The rules of docs/reserves.md. It sees what clients hear from ledgers, and each command in log order. A ticket is "event number". The
+ * simulated operator writes off truthfully, so no number may ever be sold twice.
+ */
+export class ReserveChecker {
+  /** The sales from reserves that a client has heard of, and those that the log has: by name. */
+  readonly answered = new Map<string, { readonly incarnation: string; readonly requestId: string; readonly result: BuyResult }>();
+  readonly reported = new Map<string, ReserveSale>();
+  /** The requests of the reported sales. */
+  readonly requests = new Set<string>();
+  /** Every `lend` and `settle` so far. */
+  readonly commands: Command[] = [];
+  /** How often the log said `lent`. */
+  recalls = 0;
+  /** The incarnation that each ticket is lent to, also after a write-off has held it back. */
+  private readonly lent = new Map<string, string>();
+  /** Tickets in customers' hands whose sale is not reported, with that sale. */
+  private readonly unreported = new Map<string, string>();
+  private readonly newest = new Map<number, string>();
+  private readonly buys = new Map<string, BuyResult>();
+  /** The originals that ledgers have allowed, as "sale event number"; and the requests that ledgers have answered. */
+  private readonly originals = new Set<string>();
+  private readonly pages = new Set<string>();
+  /** Sales of which a client said that no paper came out. They may have a second original. */
+  readonly missing = new Set<string>();
+
+  /** @param owners the sale of each ticket that is sold in the log */
+  constructor(
+    private readonly owners: Map<string, string>,
+    private readonly books: Books,
+  ) {}
+
+  onAnswered(kiosk: SimulatedKiosk, command: Command, result: CommandResult): void {
+    if (!result.ok) return;
+    const { requestId } = command;
+    const isDurable = kiosk.recorded.some((record) =>
+      record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'page' && record.requestId === requestId,
+    );
+    demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
+    if (result.op === 'buy') this.soldAlone(kiosk, requestId, result);
+    else if (!this.pages.has(requestId)) this.printedAlone(command, result);
+    this.pages.add(requestId);
+  }
+
+  onSend(kiosk: SimulatedKiosk, message: Message): void {
+    const commands =
+      message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsOf(value)) : [];
+    for (const command of commands) {
+      if (command.op !== 'settle' || command.incarnation !== kiosk.member.incarnation) continue;
+      const isClosed = kiosk.recorded.some((record) => record.t === 'closed' && record.reserve === command.reserve);
+      demand(isClosed, 'closed first', `kiosk ${kiosk.id} gives back reserve ${command.reserve} before it has durably closed it`);
+    }
+  }
+
+  enter(command: Command, result: CommandResult): void {
+    if (command.op === 'lend' || command.op === 'settle') this.commands.push(command);
+    if (!result.ok) {
+      demand(command.op !== 'settle', 'reported once', `a settle is refused: ${result.reason}`);
+      if (result.reason === 'lent') this.recalls += 1;
+      const isSoldAlone = command.op === 'admit' && this.unreported.get(`${command.event} ${command.number}`) === command.sale;
+      demand(
+        !isSoldAlone || result.reason !== 'unknown_sale',
+        'gate',
+        `a gate does not know a ticket from a reserve (${command.requestId})`,
+      );
+      return;
+    }
+    if (result.op === 'buy') {
+      this.buys.set(result.sale, result);
+      for (const ticket of ticketNames(result.items))
+        demand(!this.lent.has(ticket), 'no ticket twice', `sale ${result.sale} has ticket ${ticket}, which is lent`);
+    }
+    if (command.op === 'lend' && result.op === 'lend') this.lend(command, result);
+    if (command.op === 'settle' && result.op === 'settle') this.report(command.sales, result);
+    if (command.op === 'import' && result.op === 'import') {
+      const { marks } = command.sale;
+      // Imported tickets count as printed.
+      this.report([{ ...command.sale, marks: { ...marks, claims: marks.claims.map((n) => n || 1) } }], result);
+    }
+    if (result.op === 'settle' || result.op === 'write-off') this.free(result.freed);
+  }
+
+  /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. */
+  checkPools({ programme }: Tickets): void {
+    if (this.newest.size === 0) return;
+    for (const pool of programme.pools) {
+      const { spec, free, lent = 0, heldBack = 0 } = pool.state();
+      const numbers = (tickets: Map<string, string>) =>
+        [...tickets.keys()].flatMap((ticket) => (ticket.startsWith(`${spec.id} `) ? [Number(ticket.split(' ')[1])] : []));
+      const away = numbers(this.lent);
+      const taken = [...away, ...numbers(this.owners)];
+      const areApart =
+        new Set(taken).size === taken.length && !taken.some((n) => free.some(([first, count]) => n >= first && n < first + count));
+      demand(areApart, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
+      const sum = free.reduce((before, [, count]) => before + count, taken.length);
+      demand(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
+      demand(
+        lent + heldBack === away.length,
+        'pool',
+        `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${away.length} in all`,
+      );
+    }
+  }
+
+  private soldAlone(kiosk: SimulatedKiosk, requestId: string, result: BuyResult): void {
+    const { sale } = result;
+    const { incarnation } = kiosk.member;
+    const first = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
+    demand(first === undefined || first === requestId, 'no ticket twice', `requests ${first} and ${requestId} both got sale ${sale}`);
+    if (first !== undefined) return;
+    this.answered.set(sale, { incarnation, requestId, result });
+    for (const ticket of ticketNames(result.items)) {
+      const isOwn = this.lent.get(ticket) === incarnation && !this.unreported.has(ticket);
+      demand(isOwn, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} alone, but has sold it or given it back`);
+      this.unreported.set(ticket, sale);
+    }
+  }
+
+  private printedAlone(command: Command, result: CommandResult): void {
+    if (command.op !== 'print') return;
+    for (const [index, { event, number }] of command.tickets.entries()) {
+      const page = `${command.sale} ${event} ${number}`;
+      if (!('copies' in result) || result.copies[index] !== 0 || this.missing.has(command.sale)) continue;
+      demand(!this.originals.has(page), 'two originals', `ticket ${page} is printed as the original twice`);
+      this.originals.add(page);
+    }
+  }
+
+  private lend({ kiosk, incarnation, after }: LendCommand, { reserve, lent }: LendResult): void {
+    if (reserve === null) return;
+    demand(after === (this.newest.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
+    this.newest.set(kiosk, reserve);
+    for (const ticket of ticketNames(lent)) {
+      demand(!this.lent.has(ticket) && !this.owners.has(ticket), 'no ticket twice', `ticket ${ticket} is lent, but is not free`);
+      this.lent.set(ticket, incarnation);
+    }
+  }
+
+  private report(given: readonly ReserveSale[], { sales, notes }: Report): void {
+    for (const { sale, items, total } of sales) {
+      const made = given.find((one) => one.sale === sale)!;
+      const told = this.answered.get(sale)?.result ?? { items, total };
+      const tickets = ticketNames(items);
+      demand(!this.reported.has(sale), 'reported once', `sale ${sale} enters the log twice`);
+      demand(told.total === total && ticketNames(told.items).join() === tickets.join(), 'reported once', `sale ${sale} has changed`);
+      this.reported.set(sale, made);
+      this.requests.add(made.requestId);
+      const own = notes.filter((note) => note.sale === sale);
+      for (const note of own) if (note.kind === 'replaced') this.cancel(made.requestId, note.other);
+      this.books.reported(made, own.some(({ kind }) => kind === 'repeated' || kind === 'request_cancelled') ? null : made.requestId);
+      for (const [place, ticket] of tickets.entries()) {
+        demand(this.lent.delete(ticket), 'no ticket twice', `sale ${sale} has ticket ${ticket}, which is not lent`);
+        const isClaimed = made.marks.claims[place]! > 0 || this.missing.has(sale);
+        demand(isClaimed || !this.originals.has(`${sale} ${ticket}`), 'two originals', `sale ${sale} is reported without its print claims`);
+        this.unreported.delete(ticket);
+        this.owners.set(ticket, sale);
+      }
+    }
+  }
+
+  private cancel(target: string, sale: string): void {
+    const { items, slot } = this.buys.get(sale)!;
+    this.books.cancelled(target, { ok: true, op: 'cancel', target, sale, items, slot });
+    for (const ticket of ticketNames(items)) this.owners.delete(ticket);
+  }
+
+  private free(freed: readonly Numbers[]): void {
+    for (const ticket of ticketNames(freed)) {
+      demand(!this.unreported.has(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was sold as ${this.unreported.get(ticket)}`);
+      demand(this.lent.delete(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was not lent`);
+    }
+  }
+}

@@ -1,0 +1,17 @@
+import type { LendCommand } from '../../../shared/commands/lend';
+import { numbersOfReserve } from '../reserves';
+import type { Meaning } from './meaning';
+
+/** Only a member gets a reserve, and one at a time. */
+export const lend: Meaning<LendCommand> = {
+  contents: ({ incarnation, after }) => [incarnation, after],
+  apply(state, command, slot, index) {
+    const { reserves, now } = state;
+    const { kiosk, incarnation, certificate } = command;
+    const shares = reserves.shares(kiosk, now);
+    if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isNext(command))
+      return { ok: true, op: 'lend', reserve: null, lent: [], slot };
+    const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
+    return { ok: true, op: 'lend', reserve: reserve.id, lent: numbersOfReserve(reserve), slot };
+  },
+};

@@ -1,0 +1,48 @@
+import type { Reserve } from '../../../shared/reserves';
+import { say } from '../../../shared/said';
+import type { Command } from '../../../shared/values';
+import type { Pool } from '../pool';
+import { type Refused, refused } from '../refusals';
+import { numbersIn } from '../reserves';
+import type { State } from './meaning';
+
+/** A command that may have to recall reserves. */
+export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' }>;
+
+/** A command wants n tickets of an event, and this many are available to it without a recall. */
+export interface Demand {
+  readonly pool: Pool;
+  readonly n: number;
+  readonly available: number;
+}
+
+/** Why there are too few tickets, even with all reserves that may still come back; null if there are enough. */
+export function tooFew(state: State, { op, without = [] }: Recalling, { pool, n, available }: Demand): Refused | null {
+  if (n <= available) return null;
+  const { id, name } = pool.spec;
+  const away = holding(state, [pool]).filter((reserve) => without.includes(reserve.id));
+  const held = away.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
+  const remaining = available + pool.lent - held;
+  if (n <= remaining) return null;
+  const kiosks = [...new Set(away.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
+  if (remaining === 0)
+    return { ...refused(op, 'sold_out', held === 0 ? say('sold_out', name) : say('sold_out_but_lent', name, kiosks, held)), remaining };
+  const words = held === 0 ? say('not_enough', name, remaining, n) : say('not_enough_but_lent', name, remaining, kiosks, held);
+  return { ...refused(op, 'not_enough', words), remaining };
+}
+
+/** Recalls the reserves that these demands need. @returns the result `lent`; null if they need none */
+export function recall(state: State, { op }: Recalling, demands: readonly Demand[]): Refused | null {
+  const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
+  if (pools.length === 0) return null;
+  for (const pool of pools) pool.recall(state.now);
+  return lent(op, holding(state, pools));
+}
+
+export function lent(op: Recalling['op'], reserves: readonly Reserve[]): Refused {
+  return { ...refused(op, 'lent', say('lent')), reserves: reserves.map(({ id }) => id) };
+}
+
+function holding({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
+  return reserves.open.filter((reserve) => pools.some(({ spec }) => numbersIn(reserve, spec.id).length > 0));
+}

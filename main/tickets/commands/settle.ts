@@ -1,0 +1,135 @@
+import type { Slot } from '../../../shared/ballot';
+import type { ImportCommand } from '../../../shared/commands/import';
+import type { Report, SettleCommand } from '../../../shared/commands/settle';
+import { askedItems, type Note, type ReserveSale } from '../../../shared/reserves';
+import { takingsOf } from '../../../shared/takings';
+import { placeOf } from '../places';
+import type { Pool } from '../pool';
+import { reserveOfSale } from '../reserves';
+import { SaleMatcher } from '../saleScan';
+import { type Sale, saleId, sameItems, soldItems, ticketsOf, totalOf } from '../sales';
+import { unreportedKey, wasAdmittedUnreported } from './admit';
+import { cancel } from './cancel';
+import type { Meaning, State } from './meaning';
+import { isUsed } from './takeBack';
+
+/** Notes that somebody has to act on. */
+const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
+
+/** The tickets are in customers' hands, so no sale is refused. A repeat changes nothing. */
+export const settle: Meaning<SettleCommand> = {
+  contents: ({ reserve }) => [reserve],
+  apply(state, command, slot, index) {
+    const reports = command.sales.map((sale) => enter(state, sale, slot, index));
+    const reserve = state.reserves.heldBy(command.incarnation);
+    const ends = command.last && reserve?.id === command.reserve;
+    const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
+    const freed = ends ? state.reserves.end(reserve, 'settled', isUnsold) : [];
+    return {
+      ok: true,
+      op: 'settle',
+      sales: reports.flatMap(({ sales }) => sales),
+      notes: reports.flatMap(({ notes }) => notes),
+      freed,
+      slot,
+    };
+  },
+};
+
+export const importSale: Meaning<ImportCommand> = {
+  contents: ({ sale }) => [sale.sale, sale.secret],
+  apply(state, { sale }, slot, index) {
+    // The ledger may be a copy from before the tickets were printed. So every later print is a copy.
+    const marks = { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) };
+    return { ok: true, op: 'import', ...enter(state, { ...sale, marks }, slot, index), slot };
+  },
+};
+
+/** Enters a sale from a reserve with its own time, clerk, shift and prices, unless the log has it. */
+function enter(state: State, made: ReserveSale, slot: Slot, index: number): Report {
+  const { sales, programme, shifts, reserves } = state;
+  if (sales.reported(made) !== null) return { sales: [], notes: [] };
+  const lost = made.items.find(({ event }) => programme.get(event) === undefined);
+  if (lost !== undefined) {
+    const note: Note = { kind: 'event_lost', sale: made.sale, event: lost.event };
+    if (!reserves.alarms.some((alarm) => alarm.note.sale === made.sale)) reserves.alarms.push({ note, at: state.now });
+    return { sales: [], notes: [note] };
+  }
+
+  // Gates have admitted these tickets by their numbers. A number that was written off may be on another kiosk's ticket by now.
+  const reserve = reserves.get(reserveOfSale(made.sale));
+  const keys = made.items.flatMap(({ event, tickets }) =>
+    tickets.map((number) => ((reserves.holderOf(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
+  );
+  const name = sales.nameFor(made);
+  const { requestId, notes } = claimRequest(state, made, name, slot, index);
+  const items = made.items.map(({ event, category, price, tickets }) => {
+    const pool = programme.get(event)!;
+    const categoryIndex = pool.ensureCategory(category, price);
+    pool.tally(categoryIndex, tickets.length);
+    for (const number of tickets) {
+      const other = claimNumber(state, pool, number);
+      if (other !== null) notes.push({ kind: 'sold_twice', sale: name, other: saleId(other), event, number });
+    }
+    return { pool, categoryIndex, price, tickets };
+  });
+  // After a recovery, the shift may be lost, and its number given to another one.
+  const drawer = made.shift === null ? null : shifts.view(made.shift);
+  const shift = drawer?.kiosk === made.kiosk && drawer.clerk === made.clerk ? made.shift : null;
+  const sale = sales.addReported({ ...made, name, requestId, slot, index, shift, items }, made.marks);
+  const total = totalOf(sale);
+
+  for (const [place, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, place });
+  if (shift !== null) {
+    const takings = takingsOf(sale.payment, total, state.locality!.currency);
+    shifts.countReported(shift, { kind: sale.payment.kind, tickets: ticketsOf(sale), takings });
+  }
+  notes.push(...changesSince(state, sale));
+  for (const note of notes) if (ALARMS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
+  return { sales: [{ sale: name, requestId: made.requestId, items: soldItems(sale), total }], notes };
+}
+
+/** The request id under which a sale is entered: its own, unless something else has taken effect under it. */
+function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot, index: number): { requestId: string; notes: Note[] } {
+  const { requestId, kiosk, clerk } = made;
+  const spareId = `reserve:${sale}:${made.secret}`;
+  const earlier = state.sales.ofRequest(requestId);
+  if (earlier === null) return { requestId: state.requests.settled(requestId, slot)?.result.ok ? spareId : requestId, notes: [] };
+  if (earlier.status === 'never' || earlier.status === 'cancelled')
+    return { requestId: spareId, notes: [{ kind: 'request_cancelled', sale }] };
+  const other = saleId(earlier);
+  // The request had left the kiosk before it was cut off, and the kiosk gave it up. It is cancelled here, because a `cancel` could expire.
+  const wasGivenUp = made.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(made));
+  const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now } as const;
+  if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
+  return { requestId: spareId, notes: [{ kind: 'repeated', sale, other }] };
+}
+
+/**
+ * Makes a number a sold one. It is in its reserve, unless that was written off or lost in a recovery.
+ * @returns another sale that has the number, or null
+ */
+function claimNumber(state: State, pool: Pool, number: number): Sale | null {
+  const { sales, reserves, programme } = state;
+  if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
+  const matcher = new SaleMatcher({ event: programme.pools.indexOf(pool), ticket: number });
+  const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
+    const place = placeOf(sale, pool.spec.id, number);
+    return !sale.returned[place] || isUsed(state, sale, place);
+  });
+  if (other === undefined) pool.heldBack -= 1;
+  else pool.noteSoldTwice(number);
+  return other ?? null;
+}
+
+/** What has happened to the events, the prices and the shift of a sale since it was made. */
+function changesSince({ shifts }: State, sold: Sale): Note[] {
+  const { items, shift } = sold;
+  const sale = saleId(sold);
+  const cancelled = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
+  const notes = [...cancelled].map((event): Note => ({ kind: 'event_cancelled', sale, event }));
+  if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
+    notes.push({ kind: 'price_changed', sale });
+  if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });
+  return notes;
+}

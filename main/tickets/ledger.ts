@@ -1,0 +1,214 @@
+import type { CommandResult } from '../../shared/answers';
+import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
+import type { ConfirmCommand } from '../../shared/commands/confirm';
+import type { RequestId } from '../../shared/commands/fields';
+import type { PrintCommand } from '../../shared/commands/print';
+import { invariant } from '../../shared/invariant';
+import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/reserves';
+import { say } from '../../shared/said';
+import type { SaleView } from '../../shared/service';
+import type { Command } from '../../shared/values';
+import { orderOf, paymentFor } from './commands/buy';
+import { confirm } from './commands/confirm';
+import type { State } from './commands/meaning';
+import { print } from './commands/print';
+import { cancelledBuy, type Refused, refused, reused } from './refusals';
+import { numbersIn, reserveOfSale, saleName } from './reserves';
+import { type PaperTable, type Sale, saleResult, saleView } from './sales';
+
+type Page = Extract<LedgerRecord, { t: 'page' }>;
+
+/**
+ * What one kiosk has done with its reserves: it stands in for the log until the sales are reported. It is no part of the replicated
+ * state. The caller makes each record durable before anybody hears of it.
+ */
+export class Ledger {
+  /** Number of records. */
+  length = 0;
+  /** It has begun, and not ended. */
+  inUse = false;
+  /** By name, with their newest marks. */
+  private readonly sales = new Map<string, ReserveSale>();
+  private readonly byRequest = new Map<RequestId, string>();
+  private readonly pages = new Map<RequestId, Page>();
+  /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
+  private readonly used = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
+  private readonly closed = new Set<string>();
+  /** Names of the sales that the log did not have when it was last asked. */
+  private readonly notInLog = new Set<string>();
+
+  /** @param state the log as it is applied here. After a restart it may be older than the ledger */
+  constructor(
+    private readonly state: () => State,
+    records: readonly LedgerRecord[],
+  ) {
+    for (const record of records) this.add(record);
+  }
+
+  add(record: LedgerRecord): void {
+    this.length += 1;
+    this.inUse = record.t !== 'ended';
+    if (record.t === 'closed') this.closed.add(record.reserve);
+    if (record.t === 'sale') this.addSale(record.sale);
+    if (record.t === 'page') {
+      this.pages.set(record.requestId, record);
+      this.sales.set(record.sale, { ...this.sales.get(record.sale)!, marks: record.marks });
+    }
+  }
+
+  isClosed(reserve: string): boolean {
+    return this.closed.has(reserve);
+  }
+
+  /** The sales that the log does not have, oldest first. */
+  unreported(): readonly ReserveSale[] {
+    return [...this.notInLog].flatMap((name) => this.unreportedSale(name) ?? []);
+  }
+
+  unreportedSale(name: string): ReserveSale | null {
+    if (!this.notInLog.has(name)) return null;
+    const made = this.sales.get(name)!;
+    if (this.state().sales.reported(made) === null) return made;
+    this.notInLog.delete(name);
+    return null;
+  }
+
+  /** The log can't take this sale. It is not reported again before the next start. */
+  skip(name: string): void {
+    this.notInLog.delete(name);
+  }
+
+  /** The sale that this request made here, reported or not. */
+  ofRequest(id: RequestId): ReserveSale | undefined {
+    return this.sales.get(this.byRequest.get(id) ?? '');
+  }
+
+  /** The numbers of a reserve that are not sold, ascending. */
+  unsold(reserve: Reserve, event: string): readonly number[] {
+    const soldUpTo = this.used.get(reserve.id)?.soldUpTo.get(event) ?? 0;
+    return numbersIn(reserve, event).filter((number) => number > soldUpTo);
+  }
+
+  /** The sale that a buy would make from a reserve, or why it makes none. @param at ms since 1970 */
+  planSale(command: BuyCommand, reserve: Reserve, at: number): ReserveSale | Refused {
+    const state = this.state();
+    const order = orderOf(state, command);
+    if ('ok' in order) return order;
+    const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.leftOf(categoryIndex) !== null);
+    if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', say('needs_network'));
+    const left = new Map<string, number[]>();
+    for (const [{ spec, salesEnd }, n] of order.wanted) {
+      // The log can't tell this kiosk the time.
+      if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', say('sales_ended', spec.name));
+      const numbers = [...this.unsold(reserve, spec.id)];
+      const remaining = numbers.length;
+      if (remaining === 0) return { ...refused('buy', 'sold_out', say('none_left_here', spec.name)), remaining };
+      if (remaining < n) return { ...refused('buy', 'not_enough', say('few_left_here', spec.name, remaining)), remaining };
+      left.set(spec.id, numbers);
+    }
+    const payment = paymentFor(command, order.total, state.locality!.currency);
+    if ('ok' in payment) return payment;
+    const items = command.items.map(({ event, category, n }, line) => ({
+      event,
+      category,
+      price: order.lines[line]!.price,
+      tickets: left.get(event)!.splice(0, n),
+    }));
+    const tickets = items.flatMap((item) => item.tickets);
+    const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
+    const { requestId, kiosk, clerk, shift = null, secret } = command;
+    invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
+    const sale = saleName(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
+    return { sale, requestId, kiosk, clerk, at, shift, secret, payment, remaining: left.get(items[0]!.event)!.length, items, marks };
+  }
+
+  /** The record of a print claim or confirmation for an unreported sale, by the same rules as in the log; or its refusal. */
+  planPage(command: PrintCommand | ConfirmCommand, made: ReserveSale): Page | Refused {
+    const marks = { claims: [...made.marks.claims], confirmed: [...made.marks.confirmed], receipts: made.marks.receipts };
+    const table = { sales: paperTable(() => this.asSale({ ...made, marks }), marks) };
+    const result = command.op === 'print' ? print.apply(table, command, 0) : confirm.apply(table, command, 0);
+    if (!result.ok) return result;
+    const copies = result.op === 'print' ? { copies: [...result.copies] } : {};
+    return { t: 'page', requestId: command.requestId, sale: made.sale, ...copies, marks };
+  }
+
+  /** The answer to a request whose id is in the ledger; null for all others. */
+  answer(command: Command): CommandResult | null {
+    const page = this.pages.get(command.requestId);
+    if (page !== undefined) return pageResult(page, command);
+    const made = this.ofRequest(command.requestId);
+    if (made === undefined) return null;
+    const result = unreportedResult(made);
+    if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return reused(command);
+    const sale = this.state().sales.reported(made);
+    if (sale === null) return result;
+    return sale.status === 'cancelled' ? cancelledBuy(command) : saleResult(sale);
+  }
+
+  /** An unreported sale for screens and printers, or null. */
+  view(name: string): SaleView | null {
+    const made = this.unreportedSale(name);
+    const sale = made === null ? null : this.asSale(made);
+    return sale === null ? null : { ...saleView(sale, [], () => false), unreported: true };
+  }
+
+  private addSale(made: ReserveSale): void {
+    this.sales.set(made.sale, made);
+    this.byRequest.set(made.requestId, made.sale);
+    this.notInLog.add(made.sale);
+    const reserve = reserveOfSale(made.sale);
+    const used = this.used.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
+    used.sales += 1;
+    for (const { event, tickets } of made.items) used.soldUpTo.set(event, tickets.at(-1)!);
+    this.used.set(reserve, used);
+  }
+
+  /** As if the table of sales had it. Null while the log here is too old to know its events and categories. */
+  private asSale(made: ReserveSale): Sale | null {
+    const items = made.items.flatMap(({ event, category, price, tickets }) => {
+      const pool = this.state().programme.get(event);
+      const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
+      return pool === undefined || categoryIndex === -1 ? [] : [{ pool, categoryIndex, price, tickets }];
+    });
+    if (items.length < made.items.length) return null;
+    const returned = made.marks.claims.map(() => false);
+    return { ...made, ...made.marks, ...NO_ROW, name: made.sale, slot: slotOf(made.sale), status: 'live', items, returned };
+  }
+}
+
+const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
+
+/** The slot in which the reserve of a sale was lent. */
+function slotOf(sale: string): number {
+  return Number.parseInt(sale, 10);
+}
+
+function itemsText({ items }: BuyCommand | BuyResult): string {
+  return items.map(({ n, event, category }) => `${n} ${event}/${category}`).join();
+}
+
+function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
+  const total = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
+  const sold = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
+  return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: slotOf(sale), unreported: true };
+}
+
+function pageResult({ sale, copies }: Page, command: Command): CommandResult {
+  const done = { ok: true, sale, slot: slotOf(sale) } as const;
+  const result: CommandResult = copies === undefined ? { ...done, op: 'confirm' } : { ...done, op: 'print', copies };
+  return command.op === result.op && command.sale === sale ? result : reused(command);
+}
+
+/** A table with one sale. It changes these marks. */
+function paperTable(find: () => Sale | null, marks: Marks): PaperTable {
+  return {
+    find,
+    claim: (_, place) => marks.claims[place]!++,
+    unclaim: (_, place) => marks.claims[place]!--,
+    claimReceipt: () => marks.receipts++,
+    unclaimReceipt: () => marks.receipts--,
+    confirm(_, place) {
+      marks.confirmed[place] = true;
+    },
+  };
+}

@@ -1,0 +1,179 @@
+import type { KioskId } from '../../shared/ballot';
+import { MAX_RESERVE } from '../../shared/constants';
+import { byDate } from '../../shared/life';
+import type { Numbers, Reserve, ReservesState } from '../../shared/reserves';
+import type { Pool } from './pool';
+import type { Programme } from './programme';
+
+/** A kiosk whose removal has begun gets no reserve for this long. */
+const LEAVING_MS = 60_000;
+/** Sale names per reserve. It is more than a batch has commands, so no other sale has such a name. */
+const NAMES = MAX_RESERVE + 1;
+
+type Item = Reserve['items'][number];
+
+/** The name of a reserve's nth sale, from 1. The first sale of reserve 12.3 is 12.3001. */
+export function saleName(reserve: string, nth: number): string {
+  const [slot, index] = reserve.split('.');
+  return `${slot}.${Number(index) * NAMES + nth}`;
+}
+
+/** The inverse of `saleName`. For other sales the result names no reserve. */
+export function reserveOfSale(sale: string): string {
+  const [slot, index] = sale.split('.');
+  return `${slot}.${Math.floor(Number(index) / NAMES)}`;
+}
+
+/** The numbers of an event in a reserve, ascending. */
+export function numbersIn(reserve: Reserve | undefined, event: string): readonly number[] {
+  return reserve?.items.find((item) => item.event === event)?.tickets ?? [];
+}
+
+/** The numbers in a reserve, by event. */
+export function numbersOfReserve({ items }: Reserve): Numbers[] {
+  return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
+}
+
+/** Who holds which numbers (escrow: O'Neil, 1986). It keeps the counts `lent` and `heldBack` of the pools in step. */
+export class Reserves {
+  constructor(
+    private readonly programme: Programme,
+    private readonly current: ReservesState = { all: [], borrowers: [], alarms: [] },
+  ) {}
+
+  /** All that are not settled, oldest first. */
+  get all(): readonly Reserve[] {
+    return this.current.all;
+  }
+
+  get open(): readonly Reserve[] {
+    return this.all.filter(({ state }) => state === 'open');
+  }
+
+  get alarms(): ReservesState['alarms'] {
+    return this.current.alarms;
+  }
+
+  /** For a snapshot; null if the site has never used reserves. */
+  state(): ReservesState | null {
+    return this.current.borrowers.length + this.alarms.length === 0 ? null : this.current;
+  }
+
+  get(id: string): Reserve | undefined {
+    return this.all.find((reserve) => reserve.id === id);
+  }
+
+  /** An incarnation has at most one. */
+  heldBy(incarnation: string): Reserve | undefined {
+    return this.all.find((reserve) => reserve.incarnation === incarnation);
+  }
+
+  holderOf(event: string, number: number): Reserve | undefined {
+    return this.all.find((reserve) => numbersIn(reserve, event).includes(number));
+  }
+
+  /** The id of a kiosk's newest reserve, settled or not; null for none. */
+  newestOf(kiosk: KioskId): string | null {
+    return this.borrower(kiosk)?.newest ?? null;
+  }
+
+  /** Whether a `lend` is no late copy: the kiosk's newest reserve is the one that it names, and is no longer its own. */
+  isNext({ kiosk, incarnation, after }: { kiosk: KioskId; incarnation: string; after: string | null }): boolean {
+    return after === this.newestOf(kiosk) && this.heldBy(incarnation) === undefined;
+  }
+
+  /**
+   * How many numbers of each event a kiosk would be lent now. If they don't all fit, the next events come first.
+   * @param now the log's time
+   * @param returned the reserve that it gives back first
+   */
+  shares(kiosk: KioskId, now: number, returned?: Reserve): ReadonlyMap<string, number> {
+    const shares = new Map<string, number>();
+    if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
+    const kept = this.programme.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
+    let room = MAX_RESERVE;
+    for (const { id } of byDate(kept, now)) {
+      const n = Math.min(room, this.pool(id).share(numbersIn(returned, id).length, now));
+      if (n > 0) shares.set(id, n);
+      room -= n;
+    }
+    return shares;
+  }
+
+  lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
+    const items = [...shares].map(([event, n]): Item => {
+      const tickets = this.pool(event).lend(n);
+      return { event, first: tickets[0]!, tickets, unsure: [] };
+    });
+    const reserve: Reserve = { ...holder, state: 'open', items };
+    const { kiosk, id } = holder;
+    this.current.all.push(reserve);
+    this.current.borrowers = [...this.current.borrowers.filter((other) => other.kiosk !== kiosk), { kiosk, newest: id, leavingUntil: 0 }];
+    return reserve;
+  }
+
+  /** A kiosk is being removed: it gives its reserve back. @param now the log's time */
+  recallFrom(kiosk: KioskId, now: number): void {
+    const borrower = this.borrower(kiosk);
+    if (borrower !== undefined) borrower.leavingUntil = now + LEAVING_MS;
+  }
+
+  /** A kiosk was removed or added, so it is no longer leaving. */
+  membershipChanged(kiosk: KioskId): void {
+    const borrower = this.borrower(kiosk);
+    if (borrower !== undefined) borrower.leavingUntil = 0;
+  }
+
+  /** Takes a sold number out of the reserve that has it. @returns false if none has */
+  takeSold(event: string, number: number): boolean {
+    const reserve = this.holderOf(event, number);
+    const item = reserve?.items.find((one) => one.event === event);
+    if (reserve === undefined || item === undefined) return false;
+    this.takeOut(reserve, item, (other) => other === number);
+    return true;
+  }
+
+  /**
+   * Frees the numbers of a reserve that are certainly unsold, and holds back the others.
+   * @param state what it becomes. A settled reserve is forgotten
+   * @returns the freed numbers
+   */
+  end(reserve: Reserve, state: 'settled' | 'written_off' | 'stolen', isUnsold: (event: string, number: number) => boolean): Numbers[] {
+    const freed = reserve.items.map((item) => {
+      const { event, unsure } = item;
+      const pool = this.pool(event);
+      const tickets = this.takeOut(reserve, item, (number) => isUnsold(event, number) && !unsure.includes(number));
+      pool.release(tickets);
+      if (reserve.state === 'open') {
+        pool.lent -= item.tickets.length;
+        pool.heldBack += item.tickets.length;
+      }
+      return { event, tickets };
+    });
+    if (state === 'settled') this.current.all = this.all.filter((other) => other !== reserve);
+    else reserve.state = state;
+    return freed.filter(({ tickets }) => tickets.length > 0);
+  }
+
+  /** After a recovery: the lost part of the log may have settled any reserve, and sold these of its numbers. */
+  doubt(event: string, mayBeSold: (number: number) => boolean): void {
+    for (const item of this.all.flatMap(({ items }) => items))
+      if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
+  }
+
+  private takeOut({ state }: Reserve, item: Item, wanted: (number: number) => boolean): number[] {
+    const taken = item.tickets.filter(wanted);
+    // A new array: earlier results share the old one.
+    item.tickets = item.tickets.filter((number) => !wanted(number));
+    this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= taken.length;
+    return taken;
+  }
+
+  private borrower(kiosk: KioskId) {
+    return this.current.borrowers.find((borrower) => borrower.kiosk === kiosk);
+  }
+
+  private pool(event: string): Pool {
+    return this.programme.get(event)!;
+  }
+}

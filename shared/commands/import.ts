@@ -1,0 +1,38 @@
+import { z } from 'zod';
+import { RESERVES_VERSION } from '../constants';
+import { reserveSaleSchema } from '../reserves';
+import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import { commandFields, requestFields } from './fields';
+import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
+import { type Report, reportText } from './settle';
+
+const op = z.literal('import');
+/** `file` is a full path on the kiosk's machine. */
+const request = z.strictObject({ op, file: z.string().min(1).max(1_000), ...requestFields });
+/** One sale at a time. */
+const command = z.strictObject({ op, ...commandFields, sale: reserveSaleSchema });
+
+export type ImportRequest = z.infer<typeof request>;
+export type ImportCommand = z.infer<typeof command>;
+export interface ImportResult extends Applied<'import'>, Report {}
+
+/** Enters the sales in the ledger of a lost data folder. It frees nothing: the ledger may be an old copy. */
+export const importLedger = {
+  op: 'import',
+  permission: 'kiosks',
+  notDone: 'changed',
+  request,
+  command,
+  since: () => RESERVES_VERSION,
+  help: [{ use: 'import <full path of ledger.db>', does: 'enter the sales that a lost kiosk made from its reserve' }],
+  parse(words): ImportRequest {
+    const { positional, options } = split(words, CHANGING_OPTIONS);
+    if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
+    return { op: 'import', file: positional.join(' '), ...requestOptions(options) };
+  },
+  answerText: (answer: AnswerOf<ImportResult>) => `imported: ${reportText(answer)} (${answer.requestId})`,
+  logged: (_: ImportCommand) => ({}),
+  loggedResult: ({ sales, notes }: ImportResult) => ({ sales, notes }),
+  askedText: () => 'import',
+  doneText: ({ result }) => reportText(result),
+} as const satisfies LoggedDefinition;

@@ -1,0 +1,35 @@
+import { z } from 'zod';
+import { RESERVES_VERSION } from '../constants';
+import { type Numbers, reserveSchema } from '../reserves';
+import { numbersText } from '../reserveWords';
+import type { Applied, EntryDefinition } from './definition';
+import { commandFields, reserveIdSchema } from './fields';
+
+const command = z.strictObject({
+  op: z.literal('lend'),
+  ...commandFields,
+  incarnation: reserveSchema.shape.incarnation,
+  certificate: reserveSchema.shape.certificate,
+  /** The kiosk's newest reserve; null for none. A late copy of the command names an older one, and lends nothing. */
+  after: reserveIdSchema.nullable(),
+});
+
+export type LendCommand = z.infer<typeof command>;
+
+export interface LendResult extends Applied<'lend'> {
+  /** Null if nothing was lent. */
+  readonly reserve: string | null;
+  readonly lent: readonly Numbers[];
+}
+
+/** A kiosk asks for a reserve. */
+export const lend = {
+  op: 'lend',
+  notDone: 'changed',
+  command,
+  since: () => RESERVES_VERSION,
+  logged: (_: LendCommand) => ({}),
+  loggedResult: ({ reserve, lent }: LendResult) => ({ ...(reserve === null ? {} : { reserve }), lent }),
+  askedText: () => 'lend',
+  doneText: ({ result: { reserve, lent = [] } }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${numbersText(lent)}`),
+} as const satisfies EntryDefinition;

@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import { MAX_CAPACITY, MAX_RESERVE, RESERVES_VERSION } from '../constants';
+import type { Numbers } from '../reserves';
+import { numbersText } from '../reserveWords';
+import { nameIdSchema } from '../site';
+import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import { commandFields, requestFields, reserveIdSchema } from './fields';
+import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';
+
+const fields = {
+  op: z.literal('write-off'),
+  reserve: reserveIdSchema,
+  /** For each event, the highest number that the kiosk has sold; 0 for none. A thief may sell all of them. */
+  soldUpTo: z.union([
+    z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE),
+    z.literal('stolen'),
+  ]),
+};
+const request = z.strictObject({ ...fields, ...requestFields });
+const command = z.strictObject({ ...fields, ...commandFields });
+
+export type WriteOffRequest = z.infer<typeof request>;
+export type WriteOffCommand = z.infer<typeof command>;
+
+export interface WriteOffResult extends Applied<'write-off'> {
+  readonly reserve: string;
+  readonly freed: readonly Numbers[];
+  /** They stay out of sale. */
+  readonly heldBack: readonly Numbers[];
+}
+
+/** The operator confirms that a kiosk will never sell from this reserve again. */
+export const writeOff = {
+  op: 'write-off',
+  permission: 'kiosks',
+  notDone: 'changed',
+  request,
+  command,
+  since: () => RESERVES_VERSION,
+  help: [
+    {
+      use: 'write-off <reserve> event=N ...',
+      does: 'only if its kiosk can never sell again: free the numbers above N, the last one it sold (0: none)',
+    },
+    { use: 'write-off <reserve> stolen', does: 'free nothing, and refuse its unreported tickets at the gates' },
+  ],
+  parse(words): WriteOffRequest {
+    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const [reserve = '', ...pairs] = positional;
+    if (!reserveIdSchema.safeParse(reserve).success)
+      throw new ParseError('say which reserve, as status lists it: for example write-off 12.1 match=17');
+    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(eventUpTo);
+    return { op: 'write-off', reserve, soldUpTo, ...requestOptions(options) };
+  },
+  answerText: (answer: AnswerOf<WriteOffResult>) =>
+    `reserve ${answer.reserve} is written off: ${outcomeText(answer)} (${answer.requestId})`,
+  logged: ({ reserve, soldUpTo }: WriteOffCommand) => ({
+    reserve,
+    change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
+  }),
+  loggedResult: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
+  askedText: ({ reserve, change }) => `write-off ${reserve} ${change}`,
+  doneText: ({ result }) => outcomeText(result),
+} as const satisfies LoggedDefinition;
+
+function outcomeText({ freed = [], heldBack = [] }: Partial<Pick<WriteOffResult, 'freed' | 'heldBack'>>): string {
+  return `${numbersText(freed)} back, ${numbersText(heldBack)} out of sale`;
+}
