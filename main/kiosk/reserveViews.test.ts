@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { buy, event } from '../tickets/fixtures';
+import { Office } from '../tickets/testing/office';
+import { reserveAlarms } from './reserveViews';
+
+const alarms = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }) => code);
+
+it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
+  const office = new Office();
+  office.sellAlone('a', '2 match');
+  office.writeOff(0);
+  office.give(buy('b', '1 match'));
+  office.settle();
+  office.admit('3.1001', 1);
+  expect(alarms(office)).toEqual(['note_sold_twice']);
+  office.give({ op: 'void', sale: '3.1001', tickets: [{ event: 'match', number: 1 }], manager: true });
+  expect(alarms(office)).toEqual([]);
+});
+
+it('has one alarm for a sale of a lost event, until it is entered', () => {
+  const office = new Office();
+  const sale = { ...office.sellAlone('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
+  office.settle([sale, sale]);
+  expect(alarms(office)).toEqual(['note_event_lost']);
+  office.give({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
+  office.give({ op: 'import', sale });
+  expect(alarms(office)).toEqual([]);
+  expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
+});

@@ -1,0 +1,113 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { BuyAnswer } from '../../shared/commands/buy';
+import type { StatusAnswer } from '../../shared/commands/status';
+import { codeOf, secretOf } from './testing/codes';
+import { level } from './testing/level';
+import { Processes } from './testing/processes';
+
+/** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
+
+const POLL = { timeout: 60_000, interval: 50 };
+
+let site: Processes;
+let sold: BuyAnswer;
+let reserve: string;
+let codes: string[];
+
+const status = async (kiosk: number) => (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+const start = (...kiosks: number[]) => Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
+const buy = (kiosk: number, n: number, id: string) => site.ask(kiosk, { op: 'buy', items: [{ n }], id });
+const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
+
+async function typed(kiosk: number, line: string): Promise<string> {
+  const { stdout, stderr } = await site.client(kiosk, line.split(' '), { json: false });
+  return stdout + stderr;
+}
+
+async function othersGoOn(): Promise<void> {
+  await site.end(3);
+  await start(1, 2);
+  await expect.poll(async () => (await status(1)).notSelling, POLL).toBeNull();
+}
+
+beforeEach(async () => {
+  site = await Processes.make(['match=200:1200'], 3);
+  await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
+  await start(1, 2, 3);
+  await expect.poll(async () => (await status(3)).reserves?.length, POLL).toBe(3);
+  await level(site, [1, 2, 3]);
+  await Promise.all([site.end(1), site.end(2)]);
+  sold = await site.insist<BuyAnswer>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
+  reserve = (await status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
+  const secret = await secretOf(site, 3, 'first');
+  codes = [];
+  for (const number of sold.tickets) codes.push(await codeOf(site, { event: 'match', number, sale: sold.sale, secret }));
+}, POLL.timeout);
+afterEach(() => site.remove());
+
+describe('a reserve', { timeout: 180_000 }, () => {
+  it('remembers sales and claims over a kill, and is known to the gates, the audit and show', async () => {
+    const claim = { op: 'print' as const, sale: sold.sale, tickets: [{ event: 'match', number: sold.tickets[0]! }] };
+    expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
+    await site.end(3);
+    await start(3);
+    expect(await Promise.all([buy(3, 2, 'first'), buy(3, 2, 'first'), buy(3, 1, 'first')])).toMatchObject([
+      sold,
+      sold,
+      { reason: 'id_reused' },
+    ]);
+    expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
+    expect(await buy(3, 9, 'many')).toMatchObject({ reason: 'no_majority', remaining: 8 });
+    expect(await typed(3, 'status')).toContain('cut off: 8 of match left here');
+
+    await othersGoOn();
+    expect(await typed(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
+    expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
+    expect(await typed(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
+
+    await start(3);
+    await expect.poll(async () => (await status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used' });
+    expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
+    expect(await typed(1, `write-off ${(await status(1)).reserves![0]!.id} match=0`)).toContain('is running');
+    await site.end(2, 'SIGTERM');
+    expect((await site.program('audit', [site.data(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
+  });
+
+  it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
+    const ledger = path.join(site.data(3), 'ledger.db');
+    const noon = await readFile(ledger);
+    const forgotten = (await buy(3, 1, 'forgotten')) as BuyAnswer;
+    await site.end(3);
+    await writeFile(ledger, noon);
+    await start(3);
+    expect(await buy(3, 1, 'again')).toMatchObject({ reason: 'no_majority' });
+
+    await start(1, 2);
+    await expect.poll(async () => (await status(1)).warnings.join(), POLL).toContain(`write-off ${reserve}`);
+    await site.insist(1, { op: 'change', change: 'readmit', kiosk: 3 });
+    expect(await typed(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
+    const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
+    expect(await typed(1, line)).toContain(`sale ${sold.sale}`);
+    expect(await typed(1, line)).toContain('no new sales');
+    expect(await typed(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(/7 of match .* back, 1 of match .* out of sale/);
+    expect((await level(site, [1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
+    expect((await status(1)).warnings).toEqual([]);
+  });
+
+  it('admits nobody after `site stolen`, and stays out of sale', async () => {
+    await othersGoOn();
+    expect(await admit(codes[0]!)).toMatchObject({ ok: true });
+    const { id, items } = (await status(1)).reserves![0]!;
+    const forged = await codeOf(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
+    await site.program('site', ['stolen', site.siteFolder, '3']);
+    await expect.poll(() => typed(1, 'status'), POLL).toContain(', stolen');
+    expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
+    await expect
+      .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }), POLL)
+      .toMatchObject({ said: { code: 'not_reported_by' } });
+    expect((await level(site, [1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
+  });
+});

@@ -1,0 +1,180 @@
+import { describe, expect, it } from 'vitest';
+import { buy, founding } from './fixtures';
+import { EXPIRY_SLOTS } from './requests';
+import { Office, RESERVE } from './testing/office';
+
+describe('a reserve', () => {
+  it('counts as left, is sold by nobody else, and keeps the event from shrinking', () => {
+    const office = new Office();
+    expect(office.give(buy('a', '1 match'))).toMatchObject({ items: [{ tickets: [11] }], remaining: 99 });
+    expect(new Office().change({ capacity: 9 })).toMatchObject({ said: { code: 'below_lent' } });
+  });
+
+  it('is lent once, and only after the one before it', () => {
+    const office = new Office();
+    expect(office.lend(RESERVE)).toMatchObject({ reserve: null });
+    office.settle();
+    expect(office.lend(null)).toMatchObject({ reserve: null });
+    expect(office.lend(RESERVE)).toMatchObject({ reserve: '7.1' });
+    expect(office.settle()).toMatchObject({ freed: [] });
+  });
+
+  it('is recalled by a buy or a hold, but not by one that fails anyway', () => {
+    const office = new Office();
+    expect(office.give({ ...buy('poor', '95 match'), payment: { kind: 'free' } })).toMatchObject({ reason: 'not_paid' });
+    const action = { kind: 'make', event: 'match', n: 95, for: 'Smith', until: '2030-01-01T00:00:00Z' };
+    expect(office.give({ op: 'hold', action })).toMatchObject({ reason: 'lent', reserves: [RESERVE] });
+    expect(office.give(buy('a', '95 match'))).toMatchObject({ reason: 'lent' });
+    office.settle();
+    expect(office.lend(RESERVE)).toMatchObject({ reserve: null });
+    expect(office.give(buy('a', '95 match'))).toMatchObject({ ok: true });
+    office.change({ capacity: 300 });
+    expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
+  });
+
+  it('is lent again a minute after a recall', () => {
+    const office = new Office();
+    office.give(buy('a', '95 match'));
+    office.settle();
+    office.give(buy('b', '1 match', { at: 60_000 }));
+    expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
+  });
+
+  it('does not sell what needs the log, or is not on sale', () => {
+    const office = new Office();
+    office.change({ quotas: [{ category: 'child', quota: 5 }] });
+    expect(office.plan('a', '1 match/child')).toMatchObject({ said: { code: 'needs_network' } });
+    expect(office.plan('a', '1 match', { hold: '1.1' })).toMatchObject({ said: { code: 'needs_network' } });
+    expect(office.plan('a', '6 match + 5 match')).toMatchObject({ reason: 'not_enough', remaining: 10 });
+    expect(office.plan('a', '1 match', { expects: 1 })).toMatchObject({ reason: 'price_changed' });
+    office.change({ salesEnd: '1970-01-01T00:00:05Z' });
+    expect(office.plan('a', '1 match')).toMatchObject({ reason: 'closed' });
+  });
+});
+
+describe('a reported sale', () => {
+  it('keeps its name, time, clerk, price and print claims, whatever has happened since', () => {
+    const office = new Office();
+    office.give({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'ann' });
+    const made = office.sellAlone('a', '1 match + 2 match/child', { clerk: 'ann', shift: 1 });
+    office.change({ prices: [{ category: 'adult', price: 9_900 }] });
+    office.give(buy('b', '1 match'));
+    office.give({ op: 'shift', action: { kind: 'close', shift: 1, counted: 2_200 } });
+    office.give({ op: 'event', action: { kind: 'cancel', event: 'match' } });
+    while (office.tickets.applied <= EXPIRY_SLOTS) office.tickets.apply(office.tickets.applied + 1, { kind: 'no-op' });
+    const marks = { claims: [1, 2, 0], confirmed: [true, false, false], receipts: 1 };
+    expect(office.settle([{ ...made, marks }])).toMatchObject({
+      notes: [{ kind: 'event_cancelled' }, { kind: 'price_changed' }, { kind: 'shift_closed' }],
+      freed: [{ tickets: [4, 5, 6, 7, 8, 9, 10] }],
+    });
+    expect(office.settle([made])).toMatchObject({ sales: [], freed: [] });
+    const items = [{ printed: [1], confirmed: [true] }, { printed: [2, 0] }];
+    expect(office.tickets.sale('3.1001')).toMatchObject({ at: 5_000, clerk: 'ann', shift: 1, total: 2_200, receipts: 1, items });
+    expect(office.tickets.sale('6.1')).toMatchObject({ requestId: 'b' });
+    expect(office.tickets.sale(`${office.tickets.applied - 1}.1`)).toBeNull();
+    expect(office.tickets.shifts.view(1)).toMatchObject({ expected: 0, closed: { reportedSince: { cash: { cents: 2_200 } } } });
+  });
+
+  it.each([
+    ['sold elsewhere', [buy('a', '1 match', { kiosk: 2 })], 'repeated', 2],
+    ['cancelled elsewhere', [{ op: 'cancel', target: 'a' }], 'request_cancelled', 1],
+    ['chosen after it was given up', [buy('a', '1 match')], 'replaced', 1],
+    [
+      'chosen, and printed elsewhere',
+      [buy('a', '1 match'), { op: 'print', sale: '4.1', tickets: [{ event: 'match', number: 11 }] }],
+      'repeated',
+      2,
+    ],
+  ])('is valid although its request was %s', (_, meanwhile, kind, sold) => {
+    const office = new Office();
+    const made = office.sellAlone('a', '1 match');
+    for (const command of meanwhile) office.give(command);
+    expect(office.settle([{ ...made, gaveUp: true }])).toMatchObject({ notes: [{ kind }] });
+    expect(office.match.sold).toBe(sold);
+    expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
+  });
+
+  it('cancels no sale that its kiosk did not give up', () => {
+    const office = new Office();
+    office.sellAlone('a', '1 match');
+    office.give(buy('a', '1 match'));
+    expect(office.settle()).toMatchObject({ notes: [{ kind: 'repeated' }] });
+  });
+
+  it('has let one person in before it was reported, and lets in no other', () => {
+    const office = new Office();
+    office.sellAlone('a', '2 match');
+    expect(office.admit('3.1001', 2)).toMatchObject({ ok: true, unreported: true, inside: 1 });
+    expect(office.admit('3.1002', 2)).toMatchObject({ reason: 'already_used' });
+    expect(office.admit('3.1001', 11)).toMatchObject({ reason: 'unknown_sale' });
+    expect(office.admit('3.2001', 1)).toMatchObject({ reason: 'unknown_sale' });
+    office.settle();
+    expect(office.admit('3.1001', 2)).toMatchObject({ reason: 'already_used' });
+    expect(office.admit('3.1002', 3)).toMatchObject({ reason: 'unknown_sale' });
+  });
+
+  it('gets another name and an alarm if a restored disk has sold it again', () => {
+    const office = new Office();
+    const again = { ...office.sellAlone('a', '1 match'), requestId: 'b', secret: 8 };
+    office.settle();
+    expect(office.settle([again])).toMatchObject({ notes: [{ kind: 'sold_twice', other: '3.1001' }] });
+    expect(office.settle([again])).toMatchObject({ sales: [] });
+    expect(office.admit('3.1001', 1, 8)).toMatchObject({ ok: true });
+    expect(office.admit('3.1001', 1)).toMatchObject({ reason: 'already_used' });
+  });
+});
+
+describe('a lost reserve', () => {
+  it('is freed above the last number that the operator or a gate has seen', () => {
+    const office = new Office();
+    office.admit('3.1004', 7);
+    expect(office.give({ op: 'write-off', reserve: RESERVE, soldUpTo: [] })).toMatchObject({ said: { code: 'write_off_asks' } });
+    expect(office.writeOff(300)).toMatchObject({ freed: [] });
+    expect(office.writeOff(3)).toMatchObject({ freed: [{ tickets: [8, 9, 10] }] });
+    expect(office.match).toMatchObject({ sold: 0, heldBack: 7, remaining: 93 });
+    expect(office.admit('3.1001', 1)).toMatchObject({ ok: true });
+    expect(office.admit('3.1005', 8)).toMatchObject({ ok: false });
+    office.give({ op: 'write-off', reserve: RESERVE, soldUpTo: 'stolen' });
+    expect(office.admit('3.1002', 2)).toMatchObject({ said: { code: 'ticket_of_thief' } });
+  });
+
+  it('is still settled after a wrong write-off, and a number that was sold twice is not sold a third time', () => {
+    const office = new Office();
+    office.sellAlone('a', '3 match');
+    office.writeOff(1);
+    office.give(buy('b', '1 match'));
+    expect(office.settle()).toMatchObject({ notes: [{ kind: 'sold_twice', sale: '3.1001', other: '5.1', number: 2 }] });
+    office.give({ op: 'void', sale: '5.1' });
+    expect(office.match).toMatchObject({ sold: 3, remaining: 97 });
+    office.give({ op: 'void', sale: '3.1001' });
+    expect(office.match).toMatchObject({ sold: 0, remaining: 100 });
+  });
+
+  it('does not take the admission of a ticket that got its number later', () => {
+    const office = new Office();
+    const made = office.sellAlone('a', '1 match');
+    office.settle([]);
+    office.lend(RESERVE);
+    expect(office.admit('5.1001', 1)).toMatchObject({ ok: true });
+    office.settle([made]);
+    office.give({ op: 'import', sale: { ...made, sale: '5.1001', requestId: 'b' } });
+    expect(['3.1001', '5.1001'].map((id) => office.tickets.sale(id)!.items[0]!.states)).toEqual([['good'], ['used']]);
+  });
+
+  it('stays lent after an import, whose tickets count as printed', () => {
+    const office = new Office();
+    office.give({ op: 'import', sale: office.sellAlone('a', '3 match') });
+    expect(office.match).toMatchObject({ sold: 3, lent: 7 });
+    expect(office.give({ op: 'cancel', target: 'a' })).toMatchObject({ reason: 'printed' });
+  });
+
+  it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
+    const office = new Office();
+    expect(office.tickets.programme.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
+    office.apply({ kind: 'recovery', generation: 2, members: founding().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
+    expect(office.match).toMatchObject({ lent: 10, heldBack: 15 });
+    office.sellAlone('a', '3 match');
+    expect(office.settle()).toMatchObject({ freed: [] });
+    expect(office.match).toMatchObject({ sold: 3, heldBack: 22, remaining: 75 });
+  });
+});
