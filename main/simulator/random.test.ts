@@ -50,6 +50,28 @@ describe('random runs', () => {
     expect(seen.size).toBe(MESSAGE_TYPES);
   });
 
+  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST}`, { timeout: 600_000 }, async () => {
+    const { randomRun } = await import('./run');
+    const { LEDGER_CRASH_POINTS } = await import('./kiosk');
+    const results = Array.from({ length: SEEDS / 4 }, (_, index) => {
+      const seed = FIRST + index;
+      const kiosks = SIZES[seed % SIZES.length]!;
+      try {
+        return randomRun({ seed, kiosks, reserves: true });
+      } catch (cause) {
+        throw new Error(`replay: npm run simulate -- --seed ${seed} --kiosks ${kiosks} --reserves`, { cause });
+      }
+    });
+    const sum = (count: (result: (typeof results)[number]) => number) => results.reduce((before, result) => before + count(result), 0);
+    expect(sum(({ soldAlone }) => soldAlone)).toBeGreaterThan(2 * results.length);
+    expect(sum(({ recalls }) => recalls)).toBeGreaterThan(results.length);
+    for (const point of LEDGER_CRASH_POINTS)
+      expect(
+        sum(({ crashPoints }) => crashPoints.get(point)!.crashed),
+        point,
+      ).toBeGreaterThan(0);
+  });
+
   it('repeat exactly with the same seed', async () => {
     const { randomRun } = await import('./run');
     const traces = [0, 1].map(() => {

@@ -10,7 +10,7 @@ import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage 
 const SEEDS = 400;
 const SIZES = [3, 5, 5, 4];
 
-interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults'> {
+interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
   readonly name: string;
   /** What the report must match. */
   readonly caughtBy: RegExp;
@@ -153,6 +153,7 @@ const REDS: readonly Red[] = [
   {
     name: 'does not count print claims (S23)',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { claim: () => 0 }) },
+    faults: { otherRequestChance: 1 },
     caughtBy: /two originals|cancel after a claim|print claim/,
   },
   {
@@ -169,6 +170,7 @@ const REDS: readonly Red[] = [
         });
       },
     },
+    faults: { otherRequestChance: 1 },
     caughtBy: /cancel after a claim/,
   },
   {
@@ -229,6 +231,89 @@ const REDS: readonly Red[] = [
   },
 ];
 
+const RESERVE_REDS: readonly Red[] = [
+  { name: 'settles before the closing record is durable', rules: { maySettle: () => true }, caughtBy: /closed first/ },
+  { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
+  {
+    name: 'deletes its ledger once the settle is answered',
+    variant: {
+      restoredLedger: (records, { reserves }) => {
+        const settled = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
+        return records.filter((_, index) => index === 0 || index > settled);
+      },
+    },
+    faults: { crashRate: 0.6 },
+    caughtBy: /no ticket twice/,
+  },
+  {
+    name: 'ignores the counter of its ledger',
+    variant: { trustsLedger: ({ original }) => original },
+    faults: { wipeRate: 0.01 },
+    caughtBy: /no ticket twice|two originals/,
+  },
+  {
+    name: 'sells from a copied folder',
+    variant: { trustsLedger: ({ original }) => !original },
+    faults: { wipeRate: 0.01 },
+    caughtBy: /no ticket twice|two originals/,
+  },
+  {
+    name: 'takes a reported sale for a repeated request',
+    variant: {
+      spoil: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.ofRequest(requestId) }),
+    },
+    caughtBy: /no ticket twice/,
+  },
+  {
+    name: 'loses the numbers that come back',
+    variant: {
+      spoil: ({ reserves, programme }) => {
+        const { end } = reserves;
+        reserves.end = (...given) => {
+          for (const pool of programme.pools) pool.release = () => {};
+          return end.apply(reserves, given);
+        };
+      },
+    },
+    caughtBy: /pool:/,
+  },
+  {
+    name: 'enters a reported sale again',
+    variant: { spoil: ({ sales }) => Object.assign(sales, { reported: () => null }) },
+    caughtBy: /reported once/,
+  },
+  {
+    name: 'accepts a late lend',
+    variant: { spoil: ({ reserves }) => Object.assign(reserves, { isNext: () => true }) },
+    caughtBy: /late lend/,
+  },
+  {
+    name: 'lends recalled numbers again at once',
+    variant: {
+      spoil: ({ reserves, programme }) => {
+        const { end } = reserves;
+        reserves.end = (...given) => {
+          for (const pool of programme.pools) Object.assign(pool, { recalled: null });
+          return end.apply(reserves, given);
+        };
+      },
+    },
+    caughtBy: /recall:/,
+  },
+  {
+    name: 'forgets its print claims on restart',
+    variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'page') },
+    faults: { otherRequestChance: 1, crashRate: 1 },
+    caughtBy: /two originals/,
+  },
+  {
+    name: 'forgets who was admitted before the report',
+    variant: { spoil: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
+    faults: { otherRequestChance: 1 },
+    caughtBy: /admitted once|used tickets/,
+  },
+];
+
 /** The application's private tables. */
 interface Tables {
   readonly sales: { ofRequest(id: string): object | null };
@@ -254,12 +339,16 @@ function caught(red: Omit<Red, 'name' | 'caughtBy'>): { seed: number; message: s
 }
 
 describe('red variants', () => {
-  it.each(REDS)('$name: caught', { timeout: 300_000 }, ({ name: _, caughtBy, ...red }) => {
-    const found = caught(red);
-    expect(found, `not caught in ${SEEDS} seeds`).not.toBeNull();
-    expect(found!.message).toMatch(caughtBy);
-    console.log(`caught with seed ${found!.seed}: ${found!.message.slice(0, 140)}`);
-  });
+  it.each([...REDS, ...RESERVE_REDS.map((red) => ({ ...red, reserves: true }))])(
+    '$name: caught',
+    { timeout: 300_000 },
+    ({ name: _, caughtBy, ...red }) => {
+      const found = caught(red);
+      expect(found, `not caught in ${SEEDS} seeds`).not.toBeNull();
+      expect(found!.message).toMatch(caughtBy);
+      console.log(`caught with seed ${found!.seed}: ${found!.message.slice(0, 140)}`);
+    },
+  );
 
   it('counts accepts across ballots (S7): caught by the scenario', () => {
     const green = new Bench(1, [FOUNDED]);

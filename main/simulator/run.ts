@@ -4,6 +4,7 @@ import { type Faults, swarm } from './faults';
 import type { Variant } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
+import { checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtLoneKiosk } from './reserveRun';
 import { type Asked, Site } from './site';
 
 /** Simulated time of the phase with faults, and of the one without. */
@@ -23,6 +24,8 @@ const READ_CHANCE = 0.1;
 export interface RunOptions {
   readonly seed: number;
   readonly kiosks: number;
+  /** The kiosks keep reserves, and are cut off more often. */
+  readonly reserves?: boolean;
   readonly rules?: Partial<EngineRules>;
   readonly variant?: Variant;
   readonly trace?: (line: string) => void;
@@ -35,6 +38,9 @@ export interface RunResult {
   readonly steps: number;
   readonly slots: number;
   readonly sold: number;
+  /** Sales from reserves, and commands that had to recall reserves. */
+  readonly soldAlone: number;
+  readonly recalls: number;
   readonly messages: ReadonlyMap<string, number>;
   readonly crashPoints: Site['crashPoints'];
 }
@@ -62,15 +68,21 @@ export function randomRun(options: RunOptions): RunResult {
     // All kiosks support a newer version than the log has, so a version entry comes first.
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, 2]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
+    ...(options.reserves ? { keep: random.pick(KEEPS), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
     ...(options.rules === undefined ? {} : { rules: options.rules }),
     ...(options.variant === undefined ? {} : { variant: options.variant }),
     ...(options.trace === undefined ? {} : { trace: options.trace }),
   });
   const asked: Asked[] = [];
   const copies = new Map<number, () => void>();
-  while (site.now < SAFETY_MS) {
+  if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
+  const end = site.now + SAFETY_MS;
+  if (options.reserves) cutPowerAfterSettles(site, random, end);
+  while (site.now < end) {
     site.run(BEAT_MS);
     disturb(site, random, faults, ids, copies);
+    if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
+    if (options.reserves) queueAtLoneKiosk(site, random, ids, asked);
     if (random.chance(BUY_CHANCE)) asked.push(randomBuy(site, random, ids, asked));
     if (asked.length > 0 && random.chance(RETRY_CHANCE)) asked.push(site.retry(random.pick(ids), random.pick(asked.slice(-20))));
     if (asked.length > 0 && random.chance(faults.otherRequestChance)) asked.push(randomRequest(site, random, ids, asked));
@@ -79,12 +91,16 @@ export function randomRun(options: RunOptions): RunResult {
       if (site.kiosk(kiosk).alive) site.read(kiosk);
     }
   }
-  converge(site, random, ids);
+  const left = converge(site, random, ids);
+  if (options.reserves) checkReserves(site, random, left);
+  if (random.chance(0.15)) recover(site, random, ids, left);
   return {
     seed: options.seed,
     steps: site.steps,
     slots: site.checker.length,
     sold: site.sold(ids[0]!),
+    soldAlone: site.checker.reserves.answered.size,
+    recalls: site.checker.reserves.recalls,
     messages: site.messageCounts,
     crashPoints: site.crashPoints,
   };
@@ -129,13 +145,9 @@ function disturb(site: Site, random: Random, faults: Faults, ids: readonly numbe
 /** A member loses its data and returns as a new incarnation. The next one does so only after it has been readmitted. */
 function wipe(site: Site, random: Random, ids: readonly number[], copies: Map<number, () => void>): void {
   const { members } = site.checker;
-  const lost = members.find((member) => {
-    const kiosk = site.kiosk(member.kiosk);
-    return kiosk.isBehind || kiosk.member.incarnation !== member.incarnation;
-  });
+  const lost = lostMember(site);
   if (lost !== undefined) site.change(random.pick(ids), 'readmit', lost.kiosk);
-  // Until every kiosk has applied the founding, a lost folder means starting over.
-  else if (members.length >= 3 && site.checker.inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0)) {
+  else if (mayLoseData(site, ids)) {
     const lost = random.pick(members).kiosk;
     // The folder is deleted, damaged, or replaced by an older copy.
     const putBack = copies.get(lost);
@@ -148,8 +160,21 @@ function wipe(site: Site, random: Random, ids: readonly number[], copies: Map<nu
   }
 }
 
-/** The faults end, except one that may last: a dead kiosk or a cut link. The remaining kiosks must converge, and sell at each of them. */
-function converge(site: Site, random: Random, ids: readonly number[]): void {
+function lostMember(site: Site) {
+  return site.checker.members.find((member) => {
+    const kiosk = site.kiosk(member.kiosk);
+    return kiosk.isBehind || kiosk.member.incarnation !== member.incarnation;
+  });
+}
+
+function mayLoseData(site: Site, ids: readonly number[]): boolean {
+  const { members, inForce } = site.checker;
+  // Until every kiosk has applied the founding, a lost folder means starting over.
+  return lostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
+}
+
+/** The faults end, except one that may last: a dead kiosk or a cut link. Returns the remaining kiosks, once they converge and sell. */
+function converge(site: Site, random: Random, ids: readonly number[]): readonly number[] {
   site.faults = {
     ...site.faults,
     loss: 0,
@@ -169,7 +194,7 @@ function converge(site: Site, random: Random, ids: readonly number[]): void {
   const left = lastingFault(site, random, ids);
   site.run(SAFETY_MS / 3);
   sellsEverywhere(site, left);
-  if (random.chance(0.15)) recover(site, random, ids, left);
+  return left;
 }
 
 /** Kills a kiosk that the others don't need, or cuts its link to one of them. Returns the remaining kiosks. */

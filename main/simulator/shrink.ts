@@ -1,5 +1,5 @@
 import { CALM, type Faults } from './faults';
-import { randomRun } from './run';
+import { type RunOptions, randomRun } from './run';
 
 /** Lines of the trace that are printed. */
 const TAIL = 80;
@@ -13,11 +13,11 @@ interface Failure {
   readonly trace: readonly string[];
 }
 
-function failure(seed: number, kiosks: number, without: readonly (keyof Faults)[]): Failure | null {
+function failure(run: RunOptions, without: readonly (keyof Faults)[]): Failure | null {
   const trace: string[] = [];
   const faults = Object.fromEntries(without.map((kind) => [kind, CALM[kind]]));
   try {
-    randomRun({ seed, kiosks, faults, trace: (line) => trace.push(line) });
+    randomRun({ ...run, faults, trace: (line) => trace.push(line) });
     return null;
   } catch (error) {
     const { message } = error as Error;
@@ -29,15 +29,15 @@ function failure(seed: number, kiosks: number, without: readonly (keyof Faults)[
  * Leaves out each kind of fault that is not needed to break the same rule. Prints the rest and the end of the trace.
  * @returns the exit status: 1 if the seed breaks a rule
  */
-export function shrink(seed: number, kiosks: number): number {
-  let smallest = failure(seed, kiosks, []);
+export function shrink(run: RunOptions): number {
+  let smallest = failure(run, []);
   if (smallest === null) {
-    process.stdout.write(`seed ${seed} with ${kiosks} kiosks breaks no rule\n`);
+    process.stdout.write(`seed ${run.seed} with ${run.kiosks} kiosks breaks no rule\n`);
     return 0;
   }
   let without: (keyof Faults)[] = [];
   for (const kind of KINDS) {
-    const tried = failure(seed, kiosks, [...without, kind]);
+    const tried = failure(run, [...without, kind]);
     if (tried === null || tried.rule !== smallest.rule) continue;
     without = [...without, kind];
     smallest = tried;

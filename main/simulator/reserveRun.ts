@@ -1,0 +1,155 @@
+import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { commandsOf } from '../../shared/values';
+import { Ledger, numbersIn } from '../tickets';
+import type { Random } from './random';
+import type { Asked, Site } from './site';
+import { demand } from './violation';
+
+// What a random run with reserves does besides all the rest.
+
+/** Chances per interval of the run. */
+const CHANCE = { isolation: 0.015, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
+const ALONE_MS = { min: 1_500, max: 5_000 };
+const LIVENESS_MS = 60_000;
+/** A recall takes at most this long on a good network. A kiosk that does not answer is awaited for that long again. */
+const RECALL_MS = 1_000;
+
+export const KEEPS = [1, 3, 10, 10, 60];
+
+/** @param mayLoseData whether the site can do without one more member's data now */
+export function disturbReserves(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
+  const id = random.pick(ids);
+  if (random.chance(CHANCE.isolation)) {
+    const ms = random.int(ALONE_MS.min, ALONE_MS.max);
+    for (const alone of random.chance(0.3) ? ids : [id]) site.isolate(alone, random.chance(0.5));
+    site.later(ms, () => site.heal());
+    if (site.faults.wipeRate > 0) site.later(ms / 3, () => putBackLater(site, random, id, ms / 3, mayLoseData));
+  }
+  const { commands } = site.checker.reserves;
+  if (commands.length > 0 && random.chance(CHANCE.lateCopy))
+    site.kiosk(id).input({ type: 'propose', command: { ...random.pick(commands), at: Math.round(site.now) } });
+  if (random.chance(CHANCE.largeBuy)) site.buy(id, Math.max(1, Math.min(MAX_TICKETS_PER_BUY, left(site, id) - random.int(0, 20))));
+  if (commands.length > 0 && random.chance(CHANCE.newKeep))
+    site.submit(id, { op: 'event', action: { kind: 'change', event: random.pick(['demo', 'short']), keep: random.pick([0, ...KEEPS]) } });
+  if (random.chance(CHANCE.writeOff)) writeOffLost(site, random, id);
+}
+
+/** Sometimes the power fails just after a kiosk has seen its `settle`. It restarts cut off, and its log may end before that entry. */
+export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number): void {
+  site.onApplied = (id, { value }) => {
+    const isOwn = commandsOf(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
+    if (!isOwn || site.now >= untilMs || !random.chance(site.faults.crashRate / 2)) return;
+    site.later(0, () => {
+      site.crash(id);
+      site.isolate(id, true);
+      site.later(1, () => site.start(id));
+    });
+    site.later(ALONE_MS.min, () => site.heal());
+  };
+}
+
+/** A kiosk that sells alone gets more customers. Some print at once, and some go straight to a gate. */
+export function queueAtLoneKiosk(site: Site, random: Random, ids: readonly number[], asked: Asked[]): void {
+  const id = random.pick(ids);
+  if (site.kiosk(id).engine?.escrow.alone !== true || random.chance(0.5)) return;
+  const bought = site.buy(id, 1);
+  asked.push(bought);
+  site.later(random.int(1, ALONE_MS.min), () => {
+    const { result } = bought;
+    if (!result?.ok || result.op !== 'buy') return;
+    const [sale, number] = [result.sale, result.items[0]!.tickets[0]!];
+    if (random.chance(0.7)) site.print(id, sale, [number]);
+    const scan = () => site.submit(random.pick(ids), { op: 'admit', action: 'in', sale, event: 'demo', number, gate: 'demo' });
+    if (random.chance(0.3)) for (const ms of [0, ALONE_MS.max]) site.later(ms, scan);
+  });
+}
+
+/** Copies a folder while its kiosk sells alone. The copy is put back, or started on another machine. */
+function putBackLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
+  const kiosk = site.kiosk(id);
+  if (kiosk.disk.ledger.length === 0) return;
+  const putBack = site.copy(id);
+  site.later(ms, () => {
+    if (!mayLoseData()) return;
+    site.crash(id);
+    putBack();
+    if (random.chance(0.5)) kiosk.moveFolder();
+    site.start(id);
+  });
+}
+
+/** The operator writes off the reserves of lost folders, and imports some of their sales before or after that. */
+function writeOffLost(site: Site, random: Random, at: number): void {
+  for (const { id, kiosk, incarnation, items } of site.kiosk(at).tickets.reserves.all) {
+    const holder = site.kiosk(kiosk);
+    if (holder.member.incarnation === incarnation) continue;
+    const sales = new Ledger(() => site.kiosk(at).tickets, holder.ledgers.get(incarnation)!).unreported();
+    for (const sale of sales) if (random.chance(0.3)) site.submit(at, { op: 'import', sale });
+    const sold = sales.flatMap((sale) => sale.items);
+    const soldUpTo = items.map(({ event }) => ({
+      event,
+      upTo: Math.max(0, ...sold.flatMap((item) => (item.event === event ? item.tickets : []))),
+    }));
+    site.submit(at, { op: 'write-off', reserve: id, soldUpTo });
+  }
+}
+
+/**
+ * After the faults: every sale of a living kiosk is reported, the reserves come to rest, and all tickets that no lost kiosk holds can be
+ * bought in time.
+ * @param running the kiosks that run
+ */
+export function checkReserves(site: Site, random: Random, running: readonly number[]): void {
+  const ids = running.filter((id) => site.view(id).role !== 'removed');
+  const living = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
+  const { answered, reported, commands } = site.checker.reserves;
+  const missing = () => [...answered].find(([sale, { incarnation }]) => living.has(incarnation) && !reported.has(sale))?.[0];
+  demand(
+    site.until(() => missing() === undefined, LIVENESS_MS),
+    'reported once',
+    `sale ${missing()} never reaches the log`,
+  );
+
+  const at = ids[0]!;
+  site.faults = { ...site.faults, bandwidth: 0 };
+  const quotas = [{ category: 'adult', quota: null }];
+  const keep = commands.length === 0 ? {} : { keep: random.pick(KEEPS) };
+  answers(
+    site,
+    [site.submit(at, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd: null, quotas, ...keep } })],
+    LIVENESS_MS,
+  );
+  answers(site, [site.submit(at, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
+  const isAtRest = () => {
+    const before = commands.length;
+    site.run(3 * RECALL_MS);
+    return commands.length === before;
+  };
+  demand(site.until(isAtRest, LIVENESS_MS), 'at rest', 'reserves are lent and settled again and again');
+
+  const away = () =>
+    site.kiosk(at).tickets.reserves.open.flatMap((reserve) => (living.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo'))).length;
+  for (let wanted = left(site, at) - away(); wanted > 0; wanted = left(site, at) - away()) {
+    const buyers = wanted >= ids.length && random.chance(0.5) ? ids : [random.pick(ids)];
+    const asked = buyers.map((id) => site.buy(id, Math.min(MAX_TICKETS_PER_BUY, Math.floor(wanted / buyers.length))));
+    answers(site, asked, RECALL_MS);
+    for (const { result } of asked)
+      demand(result!.ok, 'recall', `connected kiosks have ${wanted} tickets, but a buy got ${JSON.stringify(result)}`);
+  }
+  // A hold may end meanwhile, so this one may be sold or refused. Either way it must not wait for lost kiosks.
+  answers(site, [site.buy(at, 1)], 2 * RECALL_MS);
+}
+
+function answers(site: Site, asked: readonly Asked[], withinMs: number): void {
+  const isDone = site.until(() => asked.every(({ result }) => result !== null), withinMs);
+  demand(isDone, 'recall', `${asked.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
+  demand(
+    site.until(() => site.converged(), LIVENESS_MS),
+    'liveness',
+    'the kiosks have not converged',
+  );
+}
+
+function left(site: Site, id: number): number {
+  return site.kiosk(id).tickets.programme.get('demo')?.left ?? 0;
+}
