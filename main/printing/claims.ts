@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Reason } from '../../shared/answers';
 import type { Jobs } from './jobs';
-import type { QueueParts } from './parts';
+import { needsNetwork, type QueueParts } from './parts';
 import type { PrintJob } from './records';
 import { same, type TicketName } from './ticketNames';
 
@@ -18,18 +18,22 @@ interface Claim {
 /** The queue drops refunded tickets, and claims the others again. */
 const REFUNDED: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
-/** Claims pages in the log before they are printed, so that no ticket has two originals. One claim at a time. */
+/** Claims pages in the log before they are printed, so that no ticket has two originals. */
 export class Claims {
-  private open: Claim | null = null;
+  private readonly open = new Set<Claim>();
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly execute: QueueParts['execute'],
+    private readonly parts: Pick<QueueParts, 'sale' | 'isAlone' | 'execute'>,
   ) {}
 
-  /** True while a claim has no answer. Until then no other is made. */
+  /** True while a claim has no answer. Until then no other is made, unless that claim waits for the network. */
   get waits(): boolean {
-    return this.open !== null;
+    return this.due !== undefined;
+  }
+
+  private get due(): Claim | undefined {
+    return [...this.open].find(({ sale }) => !needsNetwork(this.parts, sale));
   }
 
   /** Claims jobs of one sale, kind and clerk. @returns those that may be printed */
@@ -43,17 +47,19 @@ export class Claims {
     // After `no_majority` the group may change, so each claim gets a new id.
     const requestId = `${id}-${randomBytes(4).toString('hex')}`;
     const receipt = kind === 'receipt' ? true : undefined;
-    this.open = { requestId, sale, clerk, tickets, receipt, jobs: own.map((job) => job.id) };
-    return this.send(this.open);
+    const claim: Claim = { requestId, sale, clerk, tickets, receipt, jobs: own.map((job) => job.id) };
+    this.open.add(claim);
+    return this.send(claim);
   }
 
-  /** Repeats the claim that has no answer, if there is one. @returns the jobs that may be printed */
+  /** Repeats the oldest claim that has no answer, if there is one. @returns the jobs that may be printed */
   async askAgain(): Promise<readonly PrintJob[]> {
-    return this.open === null ? [] : this.send(this.open);
+    const { due } = this;
+    return due === undefined ? [] : this.send(due);
   }
 
   private async send(claim: Claim): Promise<readonly PrintJob[]> {
-    const answer = await this.execute({
+    const answer = await this.parts.execute({
       op: 'print',
       sale: claim.sale,
       clerk: claim.clerk,
@@ -66,7 +72,7 @@ export class Claims {
       for (const job of own()) await this.jobs.set(job, { reason: 'no_majority' });
       return [];
     }
-    this.open = null;
+    this.open.delete(claim);
     if (!answer.ok) {
       const change: Partial<PrintJob> =
         answer.reason === 'no_majority'

@@ -1,7 +1,7 @@
 import type { Refusal } from '../../shared/answers';
 import type { PrintReason } from '../../shared/printing';
 import type { Jobs } from './jobs';
-import type { QueueParts } from './parts';
+import { needsNetwork, type QueueParts } from './parts';
 import type { PrintJob } from './records';
 import { markOf } from './ticketNames';
 
@@ -21,7 +21,7 @@ export class Confirmations {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly parts: Pick<QueueParts, 'sale' | 'execute' | 'log'>,
+    private readonly parts: Pick<QueueParts, 'sale' | 'isAlone' | 'execute' | 'log'>,
   ) {
     for (const { id } of jobs.in('done')) this.since.set(id, 0);
   }
@@ -50,7 +50,7 @@ export class Confirmations {
       if (job.reason === null || !NO_PAPER.has(job.reason)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
       const missing = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
-      if (missing.length === 0) continue;
+      if (missing.length === 0 || needsNetwork(this.parts, job.sale)) continue;
       const answer = await this.parts.execute({
         op: 'confirm',
         // Repeated with the same id, it takes back no other claim.
@@ -72,6 +72,7 @@ export class Confirmations {
     if (now < this.retryAt) return;
     const done = this.jobs.all.filter(({ id }) => this.since.has(id));
     for (const id of new Set(done.map(({ sale }) => sale))) {
+      if (needsNetwork(this.parts, id)) continue;
       const own = done.filter(({ sale }) => sale === id);
       const waits = this.jobs.onTheirWay().some(({ sale }) => sale === id);
       if (waits && own.every((job) => now - this.since.get(job.id)! < CONFIRM_MS)) continue;

@@ -17,6 +17,8 @@ export interface QueueParts {
   readonly sale: (id: string) => SaleView | null;
   /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
   readonly isBeingCancelled: (requestId: string) => boolean;
+  /** Whether the kiosk sells from its reserve. */
+  readonly isAlone: () => boolean;
   /** Sends claims and confirmations to the log. */
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Answer>;
   /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
@@ -24,6 +26,14 @@ export interface QueueParts {
   readonly log: (line: string) => void;
   /** Delay before printers and old jobs are first looked at. Starting the kiosk is more urgent. */
   readonly firstLookMs?: number;
+}
+
+/**
+ * A kiosk that sells alone can claim and confirm only the sales in its ledger. It doesn't try the others, because each try would hold up
+ * the next customer's tickets.
+ */
+export function needsNetwork(parts: Pick<QueueParts, 'sale' | 'isAlone'>, sale: string): boolean {
+  return parts.isAlone() && parts.sale(sale)?.unreported !== true;
 }
 
 export interface PrintOrder {

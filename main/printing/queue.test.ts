@@ -129,6 +129,78 @@ class Log {
   }
 }
 
+describe('the print queue of a kiosk that is cut off', () => {
+  let folder: string;
+  let log: Log;
+  let ledger: Log;
+  let queue: PrintQueue;
+  let alone: boolean;
+  /** The network is cut during the first request of this kind. */
+  let cutAt: string | null;
+  let canRender: boolean;
+  const add = ({ sale }: Log) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
+  const printed = (of: Log) => vi.waitFor(() => expect(of.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
+  beforeEach(async () => {
+    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
+    [log, ledger, alone, cutAt, canRender] = [new Log(1), new Log(1), false, null, true];
+    ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
+    const holder = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
+    queue = new PrintQueue({
+      kiosk: 1,
+      folder: path.join(folder, 'printing'),
+      ticketFolder: path.join(folder, 'tickets'),
+      spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
+      sale: (id) => holder(id).sale,
+      isAlone: () => alone,
+      isBeingCancelled: () => false,
+      execute: (request) => {
+        alone ||= request.op === cutAt;
+        if (alone && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
+        return holder(request.sale).execute(request);
+      },
+      render: async (_, sale) => (canRender || sale.unreported ? pdfOf('ticket') : Promise.reject(new Error('no page'))),
+      log: () => undefined,
+    });
+  });
+  afterEach(async () => {
+    await queue.end();
+    await rm(folder, { recursive: true });
+  });
+
+  /** Prints a sale from the reserve without a request to the log. Then the network returns. */
+  async function sellAlone() {
+    await vi.waitFor(() => expect(alone).toBe(true), WAIT);
+    const asked = log.asked.length;
+    await add(ledger);
+    await printed(ledger);
+    expect(log.asked).toHaveLength(asked);
+    [alone, cutAt] = [false, null];
+    queue.kick();
+  }
+
+  it('prints past a queued sale of the log, which says why it waits', async () => {
+    alone = true;
+    await add(log);
+    await vi.waitFor(() => expect(queue.view().jobs).toMatchObject([{ state: 'queued', reason: 'no_majority' }]), WAIT);
+    await sellAlone();
+    await printed(log);
+  });
+
+  it.each(['print', 'confirm'])('prints past an unanswered %s, and finishes it later with one original', async (op) => {
+    cutAt = op;
+    await add(log);
+    await sellAlone();
+    await printed(log);
+  });
+
+  it('prints past a claim that has to be taken back', async () => {
+    [cutAt, canRender] = ['confirm', false];
+    await add(log);
+    await sellAlone();
+    await vi.waitFor(() => expect(log.item.printed).toEqual([0]), WAIT);
+  });
+});
+
 describe('the print queue on a system that reports nothing about its jobs', () => {
   const sent: string[] = [];
   let taken: Submitted = { kind: 'taken' };
@@ -162,6 +234,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       ticketFolder: path.join(folder, 'tickets'),
       spooler,
       sale: () => log.sale,
+      isAlone: () => false,
       isBeingCancelled: () => false,
       execute: log.execute,
       render: async (job) => new TextEncoder().encode(job.tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join()),
@@ -376,6 +449,7 @@ describe('the print queue with a real CUPS', () => {
       ticketFolder: path.join(folder, 'tickets'),
       spooler: new CupsSpooler(),
       sale: (id) => (id === '7.1' ? log.sale : null),
+      isAlone: () => false,
       isBeingCancelled: () => false,
       execute: log.execute,
       render,

@@ -5,7 +5,7 @@ import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
 import { isWritten, writePdf } from './folder';
 import { Jobs } from './jobs';
-import type { PrintOrder, QueueParts } from './parts';
+import { needsNetwork, type PrintOrder, type QueueParts } from './parts';
 import { Printers } from './printers';
 import { type PrintJob, Records } from './records';
 import { holds, isSettled, isVoid, type TicketName } from './ticketNames';
@@ -46,7 +46,7 @@ export class PrintQueue {
     const { jobs, choice } = this.records.load();
     this.jobs = new Jobs(this.records, jobs, () => this.publish());
     this.printers = new Printers(parts.spooler, this.jobs);
-    this.claims = new Claims(this.jobs, parts.execute);
+    this.claims = new Claims(this.jobs, parts);
     this.confirmations = new Confirmations(this.jobs, parts);
     this.choice = choice;
     this.timer = setTimeout(() => this.kick(), parts.firstLookMs ?? 0);
@@ -234,6 +234,8 @@ export class PrintQueue {
 
   /** Sends each printer as many pages as it can take. */
   private async send(): Promise<void> {
+    for (const job of this.jobs.in('queued'))
+      if (job.reason === null && needsNetwork(this.parts, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
     await this.leave(await this.claims.askAgain());
     for (const printer of new Set(this.jobs.in('queued').map((job) => job.printer))) {
       if (this.claims.waits) return;
@@ -244,7 +246,7 @@ export class PrintQueue {
 
   /** The oldest jobs of one sale that this printer can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
-    const queued = this.jobs.in('queued').filter((job) => job.printer === printer);
+    const queued = this.jobs.in('queued').filter((job) => job.printer === printer && !needsNetwork(this.parts, job.sale));
     const [first] = queued;
     if (first === undefined) return [];
     const room = this.printers.room(printer);

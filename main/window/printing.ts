@@ -58,6 +58,7 @@ export function setupPrinting(parts: PrintingParts): PrintQueue {
     spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
+    isAlone: () => service.view().reserve?.alone === true,
     // In the name of whoever stands at the window: that is who hands the paper out.
     execute: (request) => service.handle({ ...request, clerk: service.view().desk.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageParts(parts), job.printer === null ? parts.pdf : document),
