@@ -248,6 +248,28 @@ describe('sales that are not printed (S23)', () => {
     expect(new Set(read).size).toBe(read.length);
   });
 
+  it('include sales from a reserve, before and after their report', async () => {
+    const site = new Site();
+    const logged = site.buy(1);
+    const sale = '1.2001';
+    site.sales.set(sale, { ...site.sales.get(logged)!, sale, unreported: true });
+    const cutOff = new UnprintedSales(
+      site.service,
+      1,
+      () => undefined,
+      () => undefined,
+    );
+    cutOff.follow(1, [sale]);
+    await turn();
+    expect(cutOff.list()).toMatchObject([{ sale }, { sale: logged }]);
+
+    site.sales.set(sale, { ...site.sales.get(logged)!, sale, slot: 2 });
+    const result = { ok: true, sales: [{ sale, requestId: 'a', items: [], total: 2 }] };
+    const settle: LoggedCommand = { op: 'settle', requestId: 's', kiosk: 1, clerk: 'kiosk', at: AT, result };
+    site.entries.push({ slot: 2, ballot: '1.0.1', kind: 'batch', commands: [settle] });
+    expect(await following(site).names(2)).toEqual([sale, logged]);
+  });
+
   it('are limited to the newest hundred', async () => {
     const site = new Site();
     for (let slot = 1; slot <= 130; slot += 1) site.buy(1);

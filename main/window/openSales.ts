@@ -52,7 +52,7 @@ export class OpenSales {
     this.timer = null;
     const view = this.service.view();
     const inMs = this.asked.follow(view.pending, Date.now() - view.clockOffMs);
-    this.unprinted.follow(view.applied);
+    this.unprinted.follow(view.applied, view.reserve?.unreported);
     const elsewhere = this.elsewhere(view);
     if (this.wake !== null) clearTimeout(this.wake);
     const waits = [inMs, this.elsewhereInMs()].filter((ms) => ms !== null);

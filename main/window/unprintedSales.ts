@@ -11,8 +11,8 @@ const LOOK_BACK_SLOTS = 10_000;
 const SALES_MAX = 100;
 
 /**
- * Committed sales with tickets that may not be printed, found in the log. So they are offered again after a restart, and at another kiosk
- * if theirs stays dead.
+ * Sales with tickets that may not be printed, found in the log and the ledger. So they are offered again after a restart, and at another
+ * kiosk if theirs stays dead.
  */
 export class UnprintedSales {
   private readonly candidates = new Set<string>();
@@ -33,8 +33,9 @@ export class UnprintedSales {
     private readonly log: (line: string) => void,
   ) {}
 
-  /** The log is applied up to this slot. */
-  follow(applied: Slot): void {
+  /** The log is applied up to this slot. @param unreported the sales that only the ledger has */
+  follow(applied: Slot, unreported: readonly string[] = []): void {
+    for (const sale of unreported) this.candidates.add(sale);
     this.applied = applied;
     void this.read();
   }
@@ -61,7 +62,9 @@ export class UnprintedSales {
       // Confirmations, undone sales and cancelled events are final.
       else this.candidates.delete(id);
     }
-    return open.sort((a, b) => b.slot - a.slot);
+    // An unreported sale has the slot of its reserve, but is newer than the log.
+    const slotOf = ({ slot, unreported }: SaleView) => (unreported ? this.applied + 1 : slot);
+    return open.sort((a, b) => slotOf(b) - slotOf(a) || b.at - a.at);
   }
 
   private async read(): Promise<void> {
@@ -101,6 +104,7 @@ export class UnprintedSales {
 
   private take({ commands }: LogEntryView): void {
     for (const { op, result } of commands) {
+      for (const { sale } of result.sales ?? []) this.candidates.add(sale);
       if (op !== 'buy' || !result.ok || result.sale === undefined) continue;
       this.candidates.add(result.sale);
     }
