@@ -4,10 +4,12 @@ import type { KioskView, SaleView } from '../../shared/service';
 import { refundOf } from '../../shared/takings';
 import { messages } from '../messages';
 import { useApproved } from './Approval';
+import { isAlone } from './alone';
 import { bridge, unwrap } from './bridge';
 import { Dialog, DialogActions } from './Dialog';
 import { type Fault, FaultLine, refusalFault } from './Fault';
 import { money } from './format';
+import { NetworkDialog } from './NetworkDialog';
 import { severalEvents } from './orderText';
 import { toast } from './Toast';
 
@@ -82,6 +84,7 @@ export function VoidDialog({ sale: shown, view, reason: given = '', event: only,
       );
     }
   };
+  if (isAlone(view) && !busy && said === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <p>

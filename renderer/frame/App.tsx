@@ -1,6 +1,7 @@
 import { lazy, Suspense, useRef, useState } from 'react';
 import { isOnItsWay, type PrintChoice } from '../../shared/printing';
 import type { KioskView } from '../../shared/service';
+import { eventsHere } from '../common/alone';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { FaultCode, ThisKiosk } from '../common/Fault';
@@ -27,10 +28,11 @@ import { DemoBar, firstScreen } from './DemoBar';
 import { Header } from './Header';
 import { Notice } from './Notice';
 import { NoticeRows } from './Notices';
-import { isNew, type NoticeItem, openNotices, stateNotices } from './notices';
+import { isNew, type NoticeItem, openNotices, stateNotices, unprintableNotices } from './notices';
 import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';
 import { useKioskView } from './useKioskView';
+import { useReportNotices } from './useReportNotices';
 import { useTouchManners } from './useTouchManners';
 
 const loadOtherScreens = () => import('./OtherScreen');
@@ -66,15 +68,16 @@ function Kiosk({ view }: { view: KioskView }) {
   const [looking, setLooking] = useState(false);
   const [settingUp, setSettingUp] = useState(false);
   const [{ lockMinutes, printsAtOnce }] = useSettings();
-  const order = useOrder(view.events);
-  const sale = useSale(view, order.cart.length > 0);
-  const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
+  const order = useOrder(eventsHere(view));
   const queue = usePrintQueue();
+  const sale = useSale(view, order.cart.length > 0, queue?.version);
+  const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   /** The last sale whose tickets have reached the print queue, or could not. */
   const [queued, setQueued] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
-  const open = useOpenSales('pending' in sale.state ? sale.state.pending.id : null, printing ?? (underWay ? soldNow : null));
+  const open = useOpenSales('pending' in sale.state ? sale.state.pending.id : null, printing ?? (underWay ? soldNow : null), sale.leftOpen);
+  const reports = useReportNotices(view.reserve?.reported ?? null);
   const change = useChange(view.kiosk.id);
   const news = useNews(view);
   const consoleLog = useConsole();
@@ -122,7 +125,7 @@ function Kiosk({ view }: { view: KioskView }) {
   };
   const notices: readonly NoticeItem[] = [
     ...stateNotices(view, fresh, whyBlocked(view, change) !== null, readmit),
-    ...(inside ? openNotices(open) : []),
+    ...(inside ? [...reports, ...unprintableNotices(view, queue?.jobs ?? []), ...openNotices(open)] : []),
     ...(isNew(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (

@@ -1,5 +1,6 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Unplug } from 'lucide-react';
 import type { KioskView } from '../../shared/service';
+import { isAlone, leftHere } from '../common/alone';
 import { AgreementDots } from '../kiosks/AgreementDots';
 import { messages } from '../messages';
 import { standingOf } from '../sell/sellCheck';
@@ -9,6 +10,7 @@ const ICONS = {
   selling: CircleCheck,
   waiting: Hourglass,
   cut_off: Unplug,
+  alone: Unplug,
   removed: CircleSlash,
   faulty: OctagonAlert,
 } as const;
@@ -22,7 +24,7 @@ export function MajorityBar({ view }: { view: KioskView }) {
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
         <strong className="majority-word">
-          {messages.majority[standing]}
+          {standing === 'alone' ? messages.reserve.cutOff(leftHere(view)) : messages.majority[standing]}
           {(standing === 'selling' || standing === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail">{detailOf(view)}</span>
@@ -35,6 +37,8 @@ function detailOf(view: KioskView): string {
   if (view.role === 'removed') return messages.majority.notMember;
   if (view.role === 'faulty') return messages.majority.startAgain;
   if (view.connection === 'starting') return messages.majority.connecting;
+  const unreported = view.reserve?.unreported.length ?? 0;
+  if (isAlone(view) && unreported > 0) return messages.reserve.toReport(unreported);
   const leader = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
   return `${messages.majority.reached(view.reached, view.memberCount)} · ${leader}`;
 }

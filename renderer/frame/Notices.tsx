@@ -13,7 +13,7 @@ export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[
         {notices.map((notice) => {
           const Icon = ICONS[notice.kind];
           return (
-            <li key={notice.id} data-testid={notice.id}>
+            <li key={notice.key ?? notice.id} data-testid={notice.id}>
               <Icon aria-hidden="true" />
               <span role={notice.kind === 'problem' ? 'alert' : 'status'}>
                 {noticeText(notice)} {notice.code !== undefined && <FaultCode code={notice.code} />}
@@ -37,7 +37,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
     const { id, kind, code, action } = notice;
     const Icon = ICONS[kind];
     return (
-      <div key={id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
+      <div key={notice.key ?? id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
         <Icon aria-hidden="true" />
         <span>
           {noticeText(notice)} {code !== undefined && <FaultCode code={code} />}

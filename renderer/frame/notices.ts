@@ -1,4 +1,8 @@
+import type { PrintJobView } from '../../shared/printing';
+import type { Note } from '../../shared/reserves';
+import { saidOfNote } from '../../shared/reserveWords';
 import type { KioskView } from '../../shared/service';
+import { isAlone, leftHere } from '../common/alone';
 import { dayText, sentence } from '../common/format';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
@@ -7,6 +11,8 @@ import type { OpenSales } from '../open-sales/useOpenSales';
 /** A message in its fixed place at the top of the window. */
 export interface NoticeItem {
   readonly id: string;
+  /** Tells messages with the same id apart. */
+  readonly key?: string;
   readonly kind: 'problem' | 'waiting' | 'note';
   readonly title: string;
   readonly text?: string | null;
@@ -36,7 +42,8 @@ export function stateNotices(
   if (view.role === 'founding' && !starting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: why }];
   if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: why }];
   const notices: NoticeItem[] = [];
-  if (why !== null && !starting)
+  if (isAlone(view)) notices.push(aloneNotice(view));
+  else if (why !== null && !starting)
     notices.push({
       id: 'why',
       kind: 'waiting',
@@ -62,9 +69,40 @@ export function stateNotices(
       title: messages.state.certificate[state](dayText(expiresAt, view.site.timeZone)),
       text: messages.state.certificateText,
     });
-  for (const warning of view.warnings)
-    notices.push({ id: warning.code, kind: 'waiting', title: messages.state.warning, text: messages.said(warning) });
+  for (const warning of view.warnings) {
+    const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.said(warning) };
+    if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
+    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning });
+  }
   return notices;
+}
+
+function aloneNotice(view: KioskView): NoticeItem {
+  const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
+  const [title, text] = leftHere(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
+  // The cause may be something that the operator can correct.
+  return { id: 'alone', kind: 'waiting', title, text: view.why !== null && 'said' in view.why ? messages.said(view.why.said) : text };
+}
+
+/** A kiosk that sells alone prints on. The clerk must not miss the customers whose tickets it skips. */
+export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[]): readonly NoticeItem[] {
+  const { size } = new Set(jobs.filter(({ reason }) => reason === 'no_majority').map(({ sale }) => sale));
+  if (size === 0 || !isAlone(view)) return [];
+  return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(size), text: messages.reserve.unprintableText }];
+}
+
+/** The notes of a report as sentences. Those with one cause, such as a new price, share a sentence. */
+export function notesText(notes: readonly Note[]): string {
+  const groups = new Map<string, Note[]>();
+  for (const note of notes) {
+    const cause = JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null });
+    groups.set(cause, [...(groups.get(cause) ?? []), note]);
+  }
+  const sentences = [...groups.values()].map(([first, ...more]) => {
+    const text = sentence(messages.said(saidOfNote(first!)));
+    return more.length === 0 ? `${text}.` : `${text} (${messages.reserve.likewise(more.length)}).`;
+  });
+  return sentences.join(' ');
 }
 
 /** How many sales are not finished, in one line. */

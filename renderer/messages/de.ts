@@ -4,6 +4,7 @@ import type { Obstacle } from '../sell/sellCheck';
 import type { Messages } from '.';
 import { age } from './age';
 import { officeDe } from './office.de';
+import { reserveDe } from './reserve.de';
 import { GERMAN, saidDe, toldBySystem, whyDe } from './said.de';
 
 const tickets = (n: number) => `${n} ${n === 1 ? 'Ticket' : 'Tickets'}`;
@@ -19,6 +20,10 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   faulty: 'Kein Verkauf: dieser Kiosk wurde gestoppt',
   sold_out: 'Diese Veranstaltung ist ausverkauft',
   closed: 'Diese Veranstaltung ist geschlossen',
+  none_here: 'Hier keine mehr: an anderen Kiosk verweisen',
+  few_here: 'Der Vorrat reicht dafür nicht',
+  hold_alone: 'Reservierungen brauchen das Netzwerk',
+  quota_alone: 'Kategorien mit Kontingent brauchen das Netzwerk',
   no_quantity: 'Anzahl wählen',
   no_event: 'Es gibt nichts zu verkaufen',
   no_shift: 'Zuerst das Bargeld in der Kasse zählen',
@@ -81,6 +86,7 @@ function changeWords(change: string): string {
 export const de: Messages = {
   locale: 'de-DE',
   ...officeDe,
+  reserve: reserveDe,
   nav: {
     sell: 'Kasse',
     holds: 'Reserviert',

@@ -4,6 +4,7 @@ import { ENGLISH, englishOf, notSellingText, type Said } from '../../shared/said
 import type { Obstacle } from '../sell/sellCheck';
 import { age } from './age';
 import { officeEn } from './office.en';
+import { reserveEn } from './reserve.en';
 
 /** A refusal as a screen knows it. */
 export interface RefusalOnScreen {
@@ -26,6 +27,10 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   faulty: 'Not selling: this kiosk has stopped',
   sold_out: 'This event is sold out',
   closed: 'This event is closed',
+  none_here: 'None left here: try another kiosk',
+  few_here: 'Not that many left here: choose fewer',
+  hold_alone: 'Held tickets need the network',
+  quota_alone: 'A category with a quota needs the network',
   no_quantity: 'Choose a quantity',
   no_event: 'There is nothing to sell',
   no_shift: 'Count the cash in the drawer first',
@@ -90,6 +95,7 @@ export const en = {
   /** For money, dates and numbers. */
   locale: 'en-US',
   ...officeEn,
+  reserve: reserveEn,
   nav: {
     sell: 'Sell',
     holds: 'Holds',

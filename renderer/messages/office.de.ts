@@ -1,3 +1,4 @@
+import { MAX_KEEP } from '../../shared/constants';
 import type { officeEn } from './office.en';
 import type { Texts } from './texts';
 
@@ -346,6 +347,7 @@ export const officeDe: Texts<typeof officeEn> = {
       categories: 'Eine Veranstaltung braucht 1 bis 20 Kategorien.',
       category_name: 'Jede Kategorie braucht einen Namen.',
       category_twice: 'Zwei Kategorien heißen gleich.',
+      keep: `Der Vorrat muss eine ganze Zahl von 0 bis ${MAX_KEEP} sein.`,
       quota: 'Das Kontingent muss eine ganze Zahl sein oder leer bleiben.',
       price: 'Bitte einen Preis wie 12,50 eingeben, für Gratistickets 0.',
     },

@@ -1,3 +1,5 @@
+import { MAX_KEEP } from '../../shared/constants';
+
 /** Texts for clerks, shifts, the gate, events and reports. */
 const tickets = (n: number) => `${n} ${n === 1 ? 'ticket' : 'tickets'}`;
 
@@ -343,6 +345,7 @@ export const officeEn = {
       categories: 'An event needs 1 to 20 categories.',
       category_name: 'Give each category a name.',
       category_twice: 'Two categories have the same name.',
+      keep: `The number to keep must be a whole number from 0 to ${MAX_KEEP}.`,
       quota: 'A quota must be a whole number. Leave it empty for none.',
       price: 'Enter a price such as 12.50, or 0 for free.',
     },

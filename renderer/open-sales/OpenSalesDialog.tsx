@@ -2,6 +2,7 @@ import { Printer } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import type { AskedSale } from '../../shared/ipc';
 import type { KioskView } from '../../shared/service';
+import { isAlone } from '../common/alone';
 import { bridge, unwrap } from '../common/bridge';
 import { Dialog } from '../common/Dialog';
 import { useEffect } from '../common/effects';
@@ -37,7 +38,9 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <section className="open-list" aria-label={messages.open.title} tabIndex={0}>
         {children}
-        {open !== null && asked.length + unprinted.length + away.length === 0 && <p className="open-none">{messages.open.none}</p>}
+        {open !== null && !isAlone(view) && asked.length + unprinted.length + away.length === 0 && (
+          <p className="open-none">{messages.open.none}</p>
+        )}
         {asked.length > 0 && <h3>{messages.open.askedTitle}</h3>}
         <ul>
           {asked.map((sale) => (

@@ -11,11 +11,15 @@ export interface OpenSales {
   readonly elsewhere: readonly ElsewhereSale[];
 }
 
-/** The unfinished sales of this kiosk, without the request in the result panel and the sale in the print dialog. */
-export function useOpenSales(request: string | null, printing: string | null): OpenSales {
+/**
+ * The unfinished sales of this kiosk, without the request in the result panel and the sale in the print dialog.
+ * @param leftOpen a request that has left the result panel without an outcome
+ */
+export function useOpenSales(request: string | null, printing: string | null, leftOpen: string | null): OpenSales {
   const [open, setOpen] = useState<OpenSalesView | null>(null);
   const shown = useRef(new Set<string>());
   if (request !== null) shown.current.add(request);
+  if (leftOpen !== null) shown.current.delete(leftOpen);
 
   useEffect(() => {
     const take = (next: OpenSalesView) => setOpen((old) => (old !== null && old.version > next.version ? old : next));

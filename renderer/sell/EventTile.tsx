@@ -9,12 +9,14 @@ import { messages } from '../messages';
 interface EventTileProps {
   readonly event: EventState;
   readonly timeZone: string;
+  /** The count is that of this kiosk's reserve. */
+  readonly alone: boolean;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
-export function EventTile({ event, timeZone, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, timeZone, alone, selected, onSelect }: EventTileProps) {
   const stock = stockOf(event);
   const phase = phaseOf(event, siteTime());
   return (
@@ -29,7 +31,7 @@ export function EventTile({ event, timeZone, selected, onSelect }: EventTileProp
         <span className="event-stock">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
-          {stockText(event, stock)}
+          {stockText(event, stock, alone)}
         </span>
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </span>
@@ -64,8 +66,9 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
   );
 }
 
-function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock): string {
+function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock, alone: boolean): string {
   if (cancelled) return messages.events.phases.cancelled;
+  if (alone && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(number(remaining));
   switch (stock) {
     case 'sold_out':
       return messages.sell.soldOut;

@@ -2,6 +2,7 @@ import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { KioskView } from '../../shared/service';
 import { refundOf, takingsOf } from '../../shared/takings';
 import { ticketRanges } from '../../shared/ticketWords';
+import { isAlone, leftHere } from '../common/alone';
 import { FaultText, refusalFault } from '../common/Fault';
 import { money } from '../common/format';
 import { orderText } from '../common/orderText';
@@ -64,9 +65,10 @@ function Content({
   onDismiss,
 }: ResultPanelProps) {
   const { currency } = view.site;
+  const alone = isAlone(view);
   switch (state.kind) {
     case 'idle':
-      if (view.connection !== 'selling')
+      if (alone ? leftHere(view) === 0 : view.connection !== 'selling')
         return (
           <>
             <h2>{messages.result.notNow}</h2>
@@ -84,7 +86,7 @@ function Content({
       return (
         <>
           <Head icon={Hourglass} title={messages.result.selling} />
-          <p>{messages.result.sellingHint}</p>
+          <p>{alone ? messages.reserve.saving : messages.result.sellingHint}</p>
           <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
         </>
       );
@@ -92,7 +94,7 @@ function Content({
       return (
         <>
           <Head icon={Hourglass} title={messages.result.checking} />
-          <p>{messages.result.checkingText}</p>
+          <p>{alone ? messages.reserve.checking : messages.result.checkingText}</p>
           <button type="button" className="button" onClick={onCancel}>
             {messages.result.cancelSale}
           </button>
@@ -151,9 +153,10 @@ function Content({
               </ul>
             )}
           </section>
-          <p className="result-agreed">
-            <span className="result-id">{messages.result.sale(sold.sale)}</span> · {messages.result.savedOn}
-            <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={agreed} />
+          <p className="result-agreed" data-unreported={sold.unreported}>
+            <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
+            {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
+            {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={agreed} />}
           </p>
           <div className="result-actions">
             <span className="result-printed">{messages.result[progress]}</span>

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import type { EventState } from '../../shared/answers';
 import type { KioskView, SaleView } from '../../shared/service';
+import { eventsHere, isAlone } from '../common/alone';
 import { useEffect, useLayoutEffect } from '../common/effects';
 import { money, narrowMoney, number } from '../common/format';
 import { NOBODY, typed } from '../common/scanner';
@@ -43,10 +44,10 @@ interface Wanted {
   readonly hold: string | undefined;
 }
 
-/** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log says so. */
+/** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log or the ledger says so. */
 export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
-  const events = withHeld(view.events, hold?.id);
+  const events = withHeld(eventsHere(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const total = totalOf(cart);
   const { currency } = view.site;
@@ -134,6 +135,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             key={other.id}
             event={other}
             timeZone={view.site.timeZone}
+            alone={isAlone(view)}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />

@@ -3,7 +3,7 @@ import type { EventState } from '../../shared/answers';
 import { inCoins } from '../../shared/money';
 import { money } from '../common/format';
 import { messages } from '../messages';
-import { countOf, countsByEvent, repriced, totalOf } from './cart';
+import { countOf, repriced, shortOf, totalOf } from './cart';
 import { PaymentPanel } from './PaymentPanel';
 import type { Obstacle } from './sellCheck';
 import { changeDue } from './tender';
@@ -88,13 +88,4 @@ export function Till({
       </div>
     </section>
   );
-}
-
-/** An event with fewer tickets left than in the cart, as far as this kiosk knows. */
-function shortOf(cart: OrderDesk['cart'], events: readonly EventState[]): EventState | null {
-  for (const [id, n] of countsByEvent(cart)) {
-    const event = events.find((other) => other.id === id);
-    if (event !== undefined && n > event.remaining) return event;
-  }
-  return null;
 }

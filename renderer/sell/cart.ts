@@ -60,3 +60,12 @@ export function cutTo(cart: Cart, event: string, left: number): Cart {
     return n === 0 ? [] : [{ ...line, n }];
   });
 }
+
+/** An event with fewer tickets left than in the cart, as far as this kiosk knows. */
+export function shortOf(cart: Cart, events: readonly EventState[]): EventState | null {
+  for (const [id, n] of countsByEvent(cart)) {
+    const event = events.find((other) => other.id === id);
+    if (event !== undefined && n > event.remaining) return event;
+  }
+  return null;
+}

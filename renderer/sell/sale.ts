@@ -4,8 +4,8 @@ import type { SaleView } from '../../shared/service';
 import type { PendingSale } from '../../shared/till';
 import { type Cart, countsByEvent, cutTo } from './cart';
 
-/** A sale in the log, as the screen shows it. */
-export type Sold = Pick<BuyAnswer, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment'>;
+/** A sale in the log or the ledger, as the screen shows it. */
+export type Sold = Pick<BuyAnswer, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -104,13 +104,14 @@ export function offerOf(state: SaleState, events: readonly Pick<EventState, 'id'
 }
 
 /** A sale from the log, as the screen shows it: without refunded tickets. */
-export function soldOf({ sale, slot, items, payment }: SaleView): Sold {
+export function soldOf({ sale, slot, items, payment, unreported }: SaleView): Sold {
   const left = items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, place) => item.states[place] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
   return {
     sale,
     slot,
+    ...(unreported ? { unreported } : {}),
     total: left.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
     // The change was for all tickets.
     payment:
@@ -122,13 +123,16 @@ export function soldOf({ sale, slot, items, payment }: SaleView): Sold {
   };
 }
 
-/** The state after the log has changed: the last sale may have been printed, refunded in part or given back. */
+/** The state after the log has changed: the last sale may have been reported, printed, refunded in part or given back. */
 export function afterChange(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
   const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, place) => ticket === 'void' || confirmed[place]));
   const sold = soldOf(sale);
-  const same = sold.tickets.length === state.sold.tickets.length && sold.payment.kind === state.sold.payment.kind;
+  const same =
+    sold.unreported === state.sold.unreported &&
+    sold.tickets.length === state.sold.tickets.length &&
+    sold.payment.kind === state.sold.payment.kind;
   return printed === state.printed && same ? state : { ...state, printed, sold: same ? state.sold : sold };
 }
 

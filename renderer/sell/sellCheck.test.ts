@@ -3,6 +3,7 @@ import type { EventState } from '../../shared/answers';
 import type { ClerkView } from '../../shared/clerks';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ShiftView } from '../../shared/shifts';
+import { eventsHere } from '../common/alone';
 import { canBeSold, stockOf } from '../common/stock';
 import type { SaleState } from './sale';
 import { obstacleTo, type SellSituation } from './sellCheck';
@@ -10,7 +11,7 @@ import { EXACT_CASH } from './tender';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
 const SET_UP: SellSituation['desk'] = { state: 'set_up', clerk: null, shift: null };
-const SELLING: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null };
+const SELLING: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
 const idle: SaleState = { kind: 'idle' };
 const pending = {
   id: 'w1-x',
@@ -48,6 +49,7 @@ describe('Sell', () => {
       view: SELLING,
       events: [demo, cup],
       event: demo,
+      hold: null,
       cart: [line(1)],
       sale: idle,
       desk: SET_UP,
@@ -111,5 +113,19 @@ describe('Sell', () => {
     expect(check({ cart: [line(3)], tender: { kind: 'cash', given: 299 } })).toBe('short_cash');
     expect(check({ cart: [line(3)], tender: { kind: 'cash', given: 300 } })).toBeNull();
     expect(check({ cart: [line(3)], tender: { kind: 'card', cash: 0 } })).toBeNull();
+  });
+
+  it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
+    const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], reported: null };
+    const view = { ...SELLING, connection: 'cut_off', reserve } as const;
+    const alone = (part: Partial<SellSituation>, change: Partial<EventState> = {}) =>
+      check({ view, events: eventsHere({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...part });
+    expect(alone({})).toBeNull();
+    expect(alone({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
+    expect(alone({ cart: [line(1, 'cup')] })).toBe('none_here');
+    expect(alone({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_alone');
+    expect(alone({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_alone');
+    expect(alone({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
+    expect(alone({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
   });
 });

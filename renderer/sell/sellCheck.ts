@@ -1,18 +1,21 @@
 import type { EventState } from '../../shared/answers';
+import type { Hold } from '../../shared/commands/fields';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { inCoins } from '../../shared/money';
 import type { Connection, KioskView } from '../../shared/service';
 import type { SessionView } from '../../shared/session';
+import { isAlone } from '../common/alone';
 import { stockOf } from '../common/stock';
-import { type Cart, countOf, hasNewPrice, priceOf, totalOf } from './cart';
+import { type Cart, countOf, hasNewPrice, priceOf, shortOf, totalOf } from './cart';
 import type { SaleState } from './sale';
 import { isShort, type Tender } from './tender';
 
 /** Whether this kiosk can sell, in one word. */
-export type Standing = Connection | 'removed' | 'faulty';
+export type Standing = Connection | 'alone' | 'removed' | 'faulty';
 
-export function standingOf({ role, connection }: Pick<KioskView, 'role' | 'connection'>): Standing {
-  return role === 'removed' || role === 'faulty' ? role : connection;
+export function standingOf(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): Standing {
+  if (view.role === 'removed' || view.role === 'faulty') return view.role;
+  return isAlone(view) ? 'alone' : view.connection;
 }
 
 /** Why Sell is disabled. */
@@ -21,7 +24,12 @@ export type Obstacle =
   | 'checking'
   /** The clerk has not seen yet that the last sale was refused. */
   | 'unseen'
-  | Exclude<Standing, 'selling'>
+  | Exclude<Standing, 'selling' | 'alone'>
+  /** The reserve can't sell this. */
+  | 'none_here'
+  | 'few_here'
+  | 'hold_alone'
+  | 'quota_alone'
   | 'sold_out'
   | 'closed'
   | 'not_for_sale'
@@ -36,11 +44,12 @@ export type Obstacle =
   | 'short_cash';
 
 export interface SellSituation {
-  readonly view: Pick<KioskView, 'role' | 'connection' | 'why'>;
+  readonly view: Pick<KioskView, 'role' | 'connection' | 'why' | 'reserve'>;
   readonly events: readonly EventState[];
   /** The selected event; null if there is nothing to sell. */
   readonly event: EventState | null;
   readonly cart: Cart;
+  readonly hold: Hold | null;
   readonly sale: SaleState;
   readonly desk: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
   readonly tender: Tender;
@@ -49,28 +58,38 @@ export interface SellSituation {
 
 /**
  * Why the cart can't be sold; null if it can. Too few tickets left is not a reason: this kiosk's count may be old, and the log decides.
+ * Only a kiosk that sells alone knows its count.
  */
-export function obstacleTo({ view, events, event, cart, sale, desk, tender, currency }: SellSituation): Obstacle | null {
+export function obstacleTo({ view, events, event, cart, hold, sale, desk, tender, currency }: SellSituation): Obstacle | null {
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const standing = standingOf(view);
   // A sale waits for the next leader.
-  if (standing !== 'selling' && view.why?.kind !== 'electing') return standing;
+  if (standing !== 'selling' && standing !== 'alone' && view.why?.kind !== 'electing') return standing;
   // Before there are clerks, anybody may sell and needs no shift.
   if (desk.state !== 'set_up') {
     if (desk.clerk?.permissions.includes('sell') !== true) return 'not_permitted';
     if (desk.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
+  const alone = standing === 'alone';
+  if (alone && hold !== null) return 'hold_alone';
   const wanted = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const other of wanted) {
     const stock = stockOf(other);
+    if (alone && stock === 'sold_out') return 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
   if (cart.length === 0) return 'no_quantity';
   if (cart.some((line) => priceOf(line, events) === null)) return 'not_for_sale';
+  if (alone && cart.some((line) => hasQuota(line, events))) return 'quota_alone';
+  if (alone && shortOf(cart, events) !== null) return 'few_here';
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countOf(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
   return isShort(tender, inCoins(totalOf(cart), currency)) ? 'short_cash' : null;
+}
+
+function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {
+  return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.quota !== undefined;
 }

@@ -2,10 +2,13 @@ import { useCallback, useRef, useState } from 'react';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { KioskOnScreen, KioskView, SaleView } from '../../shared/service';
 import type { Order, PendingSale } from '../../shared/till';
+import { isAlone } from '../common/alone';
 import { bridge, unwrap } from '../common/bridge';
 import { useEffect } from '../common/effects';
 import { play } from '../common/sound';
+import { toast } from '../common/Toast';
 import { agreementOf } from '../kiosks/standing';
+import { messages } from '../messages';
 import { afterAnswer, afterCancel, afterChange, mayBegin, pendingOf, resumed, type SaleState, soldOf, withCancel } from './sale';
 import { keepTill, rememberedTill } from './tillMemory';
 
@@ -20,6 +23,8 @@ export interface Sale {
   /** Cancels the sale in progress. The log decides whether it was sold. */
   cancelSale(): void;
   dismiss(): void;
+  /** The last request that left the screen before its outcome was known. */
+  readonly leftOpen: string | null;
   /** A refusal came while the next order was typed. It stays until the clerk has seen it. */
   readonly unseen: boolean;
   /** The last sale was undone here, so this clerk gives the money back. */
@@ -31,8 +36,12 @@ export interface Sale {
 /**
  * The current sale: one at a time per window. After a reload it continues.
  * @param ordering the next order is being typed
+ * @param printVersion changes with the print queue
  */
-export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, ordering: boolean): Sale {
+export function useSale(view: KioskView, ordering: boolean, printVersion: number | undefined): Sale {
+  const { kiosks, applied } = view;
+  const kiosk = view.kiosk.id;
+  const alone = isAlone(view);
   const [state, setState] = useState(() => resumed(rememberedTill().pending));
   const busy = useRef(!mayBegin(state));
 
@@ -51,7 +60,7 @@ export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, or
   }, []);
 
   const sold = state.kind === 'sold' ? state.sold.sale : null;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each entry of the log may have changed it
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each entry of the log, and each page printed alone, may have changed it
   useEffect(() => {
     if (sold === null) return;
     unwrap(bridge.sale(sold)).then(
@@ -60,7 +69,19 @@ export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, or
       },
       () => undefined,
     );
-  }, [sold, applied]);
+  }, [sold, applied, alone && printVersion]);
+
+  // Alone, a cancel gets no answer. Once the kiosk has taken it, the list of open sales follows it, and the next sale can begin.
+  const [leftOpen, setLeftOpen] = useState<string | null>(null);
+  const saved =
+    alone && state.kind === 'cancelling' && view.pending.some(({ requestId }) => requestId === state.cancel) ? state.pending : null;
+  useEffect(() => {
+    if (saved === null) return;
+    const { kind } = saved.order.payment;
+    toast(messages.reserve.cancelled + (kind === 'card' || kind === 'split' ? ` ${messages.payment.charged}` : ''));
+    setLeftOpen(saved.id);
+    setState({ kind: 'idle' });
+  }, [saved]);
 
   const heard = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useEffect(() => {
@@ -75,18 +96,23 @@ export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, or
 
   const undoing = useRef(false);
   const [undone, setUndone] = useState<string | null>(null);
-  const undo = useCallback(async (id: string) => {
-    if (undoing.current) return null;
-    undoing.current = true;
-    setUndone(id);
-    const answer = await unwrap(bridge.execute({ op: 'void', sale: id, undo: true })).catch(() => null);
-    undoing.current = false;
-    if (answer?.ok) return null;
-    // Without an answer it may still be undone.
-    if (answer !== null && answer.reason !== 'timeout') setUndone(null);
-    const left = await unwrap(bridge.sale(id)).catch(() => null);
-    return left?.status === 'live' ? left : null;
-  }, []);
+  const undo = useCallback(
+    async (id: string) => {
+      if (undoing.current) return null;
+      // The dialog for refunds says that this has to wait.
+      if (alone) return unwrap(bridge.sale(id)).catch(() => null);
+      undoing.current = true;
+      setUndone(id);
+      const answer = await unwrap(bridge.execute({ op: 'void', sale: id, undo: true })).catch(() => null);
+      undoing.current = false;
+      if (answer?.ok) return null;
+      // Without an answer it may still be undone.
+      if (answer !== null && answer.reason !== 'timeout') setUndone(null);
+      const left = await unwrap(bridge.sale(id)).catch(() => null);
+      return left?.status === 'live' ? left : null;
+    },
+    [alone],
+  );
 
   const ask = useCallback(async ({ id, order }: PendingSale) => {
     const items = order.items.map(({ event, category, n }) => ({ event, category, n }));
@@ -135,7 +161,7 @@ export function useSale({ kiosk: { id: kiosk }, kiosks, applied }: KioskView, or
   const dismiss = useCallback(() => setState((old) => (mayBegin(old) ? { kind: 'idle' } : old)), []);
   const undoneHere = state.kind === 'undone' && state.sold.sale === undone;
   const agreed = useAgreed(kiosks, state.kind === 'sold' ? state.sold.slot : null);
-  return { state, agreed, begin, cancelSale, dismiss, unseen: unseen === state, undoneHere, undo };
+  return { state, agreed, begin, cancelSale, dismiss, leftOpen, unseen: unseen === state, undoneHere, undo };
 }
 
 function useAgreed(kiosks: readonly KioskOnScreen[], slot: Slot | null): readonly KioskId[] {

@@ -1,0 +1,33 @@
+import type { EventState } from '../../shared/answers';
+import { salesEndOf } from '../../shared/life';
+import type { KioskView } from '../../shared/service';
+import { siteTime } from './siteTime';
+
+type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
+
+/** Whether this kiosk is cut off and sells from its reserve. Every kiosk starts without links, so its first second does not count. */
+export function isAlone({ reserve, connection }: Omit<View, 'events'>): boolean {
+  return reserve?.alone === true && connection !== 'starting';
+}
+
+/** The events as this kiosk can sell them. Alone, its reserve is the pool, and no log tells it that sales have ended. */
+export function eventsHere(view: View, now = siteTime()): readonly EventState[] {
+  if (!isAlone(view)) return view.events;
+  return view.events.map((event) => {
+    const remaining = view.reserve?.left.find((left) => left.event === event.id)?.n ?? 0;
+    const end = event.reopened ? null : salesEndOf(event);
+    return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: event.open && (end === null || now < end) };
+  });
+}
+
+/** How many tickets this kiosk can sell, of all events. */
+export function leftHere(view: View): number {
+  return eventsHere(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
+}
+
+/** Whether a kiosk may be selling from its reserve, as seen from this one. */
+export function maySellAlone(view: KioskView, kiosk: number): boolean {
+  if (kiosk === view.kiosk.id) return isAlone(view);
+  const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
+  return holds && !view.kiosks.some(({ id, linked }) => id === kiosk && linked);
+}
