@@ -79,7 +79,8 @@ export function AnswerVerdict({ answer, view }: { readonly answer: Answer; reado
   if (answer.ok) {
     if (answer.op !== 'admit' && answer.op !== 'verify') return null;
     const event = view.events.find(({ id }) => id === answer.event)?.name ?? answer.event;
-    const detail = answer.op === 'verify' && answer.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
+    const unknown = answer.op === 'verify' && answer.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
+    const detail = answer.unreported ? { detail: messages.reserve.atGate } : unknown;
     const check = answer.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(answer.check) };
     return <Verdict tone={tone} title={title} text={messages.gate.ticket(answer.number, event, answer.sale)} {...check} {...detail} />;
   }

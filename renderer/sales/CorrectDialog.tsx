@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/service';
 import { useApproved } from '../common/Approval';
+import { isAlone } from '../common/alone';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { type Fault, FaultLine, refusalFault } from '../common/Fault';
+import { NetworkDialog } from '../common/NetworkDialog';
 import { messages } from '../messages';
 
 interface CorrectDialogProps {
@@ -20,6 +22,7 @@ export function CorrectDialog({ sale, view, onClose }: CorrectDialogProps) {
     if (answer?.ok) onClose();
     else if (answer !== null) setFault(refusalFault(answer));
   };
+  if (isAlone(view) && fault === null) return <NetworkDialog title={messages.sales.correct} onClose={onClose} />;
   return (
     <Dialog title={messages.sales.correct} onClose={onClose}>
       <p>{messages.sales.correctText}</p>

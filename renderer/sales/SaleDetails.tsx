@@ -60,6 +60,11 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         <Fact label={messages.sales.when}>{logTime(sale.at, timeZone)}</Fact>
         <Fact label={messages.sales.clerk}>{name(sale.clerk)}</Fact>
         <Fact label={messages.sales.kiosk}>{messages.header.kiosk(sale.kiosk)}</Fact>
+        {sale.unreported && (
+          <Fact label={messages.sales.status} wide>
+            {messages.reserve.unreported}
+          </Fact>
+        )}
         {undone.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
           <Fact key={slot} label={messages.sales.undone} wide>
             {[

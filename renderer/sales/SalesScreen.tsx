@@ -47,7 +47,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const filter = useMemo(() => filterOf(filters, view.site.timeZone), [filters, view.site.timeZone]);
   /** A filter that is set must not be hidden. */
   const isNarrow = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
-  const search = useSearch(filter, view.applied);
+  const search = useSearch(filter, view.applied, view.reserve?.unreported.length);
   const found = search.settled ? search.sales : null;
   const shown = shownSale(chosen, found, filters.text);
   const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
@@ -193,6 +193,7 @@ function SaleRow({ sale, view, chosen, onChoose }: SaleRowProps) {
           <span>
             {saleText(sale.sale, sale.items, tickets)} · {logTime(sale.at, view.site.timeZone)}
           </span>
+          {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
         </span>
         <span className="row-amount">
           <span>{money(sale.total, view.site.currency)}</span>

@@ -21,8 +21,8 @@ export interface Search {
 
 export type SearchFilter = Omit<SearchQuery, 'before' | 'limit'>;
 
-/** Matching sales, newest first. The search is repeated when the filters or the log change. */
-export function useSearch(filter: SearchFilter, applied: number): Search {
+/** Matching sales, newest first. The search is repeated when the filters, the log or the number of unreported sales change. */
+export function useSearch(filter: SearchFilter, applied: number, unreported = 0): Search {
   const [pages, setPages] = useState<(SearchPage & { readonly of: string }) | null>(null);
   const [error, setError] = useState<Fault | null>(null);
   const latest = useRef(0);
@@ -47,7 +47,7 @@ export function useSearch(filter: SearchFilter, applied: number): Search {
       );
     }, wait);
     return () => clearTimeout(timer);
-  }, [key, applied]);
+  }, [key, applied, unreported]);
 
   const loadMore = useCallback(() => {
     if (pages?.next == null) return;

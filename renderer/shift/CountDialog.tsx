@@ -3,12 +3,14 @@ import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
 import { eraseCents, TillField, typeCents } from '../common/AmountPad';
+import { isAlone } from '../common/alone';
 import { bridge, unwrap } from '../common/bridge';
 import { Dialog } from '../common/Dialog';
 import { useEffect } from '../common/effects';
 import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
 import { money } from '../common/format';
 import { Keypad } from '../common/Keypad';
+import { NetworkDialog } from '../common/NetworkDialog';
 import { messages } from '../messages';
 import { countedCents, piecesOf } from './cash';
 import { openedText } from './ShiftReport';
@@ -53,6 +55,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
     else setDiffers(true);
   };
   const words = messages.shift.count;
+  if (isAlone(view) && counts === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : words.title} onClose={onClose}>
       {differs ? (

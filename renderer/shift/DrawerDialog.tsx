@@ -1,9 +1,11 @@
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/service';
 import { AmountPad } from '../common/AmountPad';
+import { isAlone } from '../common/alone';
 import { bridge, unwrap } from '../common/bridge';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { NetworkDialog } from '../common/NetworkDialog';
 import { messages } from '../messages';
 
 export type Step = 'open' | 'in' | 'out';
@@ -46,6 +48,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
       },
     );
   };
+  if (isAlone(view) && !busy && said === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.text}</p>

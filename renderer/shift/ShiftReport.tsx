@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/service';
-import { SHIFT_KINDS, type ShiftView } from '../../shared/shifts';
+import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/shifts';
+import { maySellAlone } from '../common/alone';
 import { logTime, money } from '../common/format';
 import { messages } from '../messages';
 
@@ -23,6 +24,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           {shift.closed !== null && ` ${messages.shift.closedAt(nameOf(shift.closed.clerk, view), logTime(shift.closed.at, timeZone))}`}
         </p>
       </header>
+      {shift.closed === null && <Unreported shift={shift} view={view} />}
       <dl className="sums">
         <Sum label={messages.shift.expected} strong>
           {cash(shift.expected)}
@@ -35,7 +37,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
             <Sum label={messages.shift.difference} strong tone={shift.closed.difference === 0 ? 'good' : 'bad'}>
               {cash(shift.closed.difference)}
             </Sum>
-            <GivenUpSince shift={shift} cash={cash} />
+            <ChangesSince shift={shift} cash={cash} />
           </>
         )}
       </dl>
@@ -71,22 +73,37 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
   );
 }
 
-/** Sales in this report that were cancelled after the shift was closed. A closed report never changes, so they are listed separately. */
-function GivenUpSince({ shift: { expected, closed }, cash }: { readonly shift: ShiftView; readonly cash: (cents: number) => string }) {
-  const since = closed?.cancelledSince ?? null;
-  if (closed === null || since === null) return null;
+/** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
+function Unreported({ shift: { kiosk }, view }: ShiftReportProps) {
+  if (kiosk !== view.kiosk.id) return maySellAlone(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
+  const sales = view.reserve?.unreported.length ?? 0;
+  return sales > 0 && <p className="dialog-warning">{messages.reserve.notInReport(sales)}</p>;
+}
+
+/** Sales that were cancelled or reported after the shift was closed. A closed report never changes, so they are listed separately. */
+function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: ShiftView; readonly cash: (cents: number) => string }) {
+  if (closed === null) return null;
+  const { cancelledSince: cancelled, reportedSince: reported } = closed;
+  const rows = (since: SumsByKind, label: (sales: number, kind: string) => string, sign: 1 | -1) =>
+    SHIFT_KINDS.filter((kind) => since[kind].sales > 0).map((kind) => (
+      <Sum key={kind} label={label(since[kind].sales, messages.payment.kinds[kind])}>
+        {cash(sign * since[kind].cents || 0)}
+      </Sum>
+    ));
+  const more = (reported?.cash.cents ?? 0) - (cancelled?.cash.cents ?? 0);
   return (
     <>
-      {SHIFT_KINDS.filter((kind) => since[kind].sales > 0).map((kind) => (
-        <Sum key={kind} label={messages.shift.cancelledSince(since[kind].sales, messages.payment.kinds[kind])}>
-          {cash(0 - since[kind].cents)}
-        </Sum>
-      ))}
-      {since.cash.cents > 0 && (
+      {cancelled && rows(cancelled, messages.shift.cancelledSince, -1)}
+      {reported && rows(reported, messages.reserve.reportedSince, 1)}
+      {more !== 0 && (
         <>
-          <Sum label={messages.shift.expectedWithout}>{cash(expected - since.cash.cents)}</Sum>
-          <Sum label={messages.shift.differenceWithout} strong tone={closed.difference + since.cash.cents === 0 ? 'good' : 'bad'}>
-            {cash(closed.difference + since.cash.cents)}
+          <Sum label={reported ? messages.reserve.expectedWith : messages.shift.expectedWithout}>{cash(expected + more)}</Sum>
+          <Sum
+            label={reported ? messages.reserve.differenceWith : messages.shift.differenceWithout}
+            strong
+            tone={closed.difference === more ? 'good' : 'bad'}
+          >
+            {cash(closed.difference - more)}
           </Sum>
         </>
       )}
