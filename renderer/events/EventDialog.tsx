@@ -160,6 +160,17 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
           <input type="checkbox" checked={form.reentry} onChange={(change) => set({ reentry: change.target.checked })} />
           <span>{messages.events.reentry}</span>
         </label>
+        <label className="event-keep">
+          <span>{messages.reserve.keep.before}</span>
+          <input
+            inputMode="numeric"
+            autoComplete="off"
+            placeholder="0"
+            value={form.keep}
+            onChange={(typed) => set({ keep: typed.target.value })}
+          />
+          <span>{messages.reserve.keep.after}</span>
+        </label>
         {event !== null && event.cancelled !== true && (
           <button type="button" className="button event-cancel" onClick={() => onCancel(event)}>
             <CalendarX aria-hidden="true" />

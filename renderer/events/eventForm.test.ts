@@ -36,6 +36,14 @@ describe('the form of an event', () => {
       expect(typed(text, currency)).toEqual({ ok: false, mistake: 'price' });
   });
 
+  it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
+    expect(change({ keep: '0' })).toEqual({ ok: true, action: null });
+    expect(change({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
+    expect(actionOf(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });
+    expect(actionOf({ ...form, keep: '0' }, null, [], SITE)).not.toHaveProperty('action.event.keep');
+    for (const keep of ['-1', '1.5', 'ten', '501']) expect(change({ keep })).toEqual({ ok: false, mistake: 'keep' });
+  });
+
   it('has a quota for each category, or none', () => {
     const child = { ...form.categories[1]!, quota: ' 20 ' };
     expect(change({ categories: [form.categories[0]!, child] })).toMatchObject({

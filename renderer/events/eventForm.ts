@@ -1,6 +1,6 @@
 import type { EventState } from '../../shared/answers';
 import type { EventAction } from '../../shared/commands/event';
-import { MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
+import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/day';
 import type { EventTimes } from '../../shared/life';
 import { centsOf, plainMoney } from '../../shared/money';
@@ -17,6 +17,8 @@ export interface EventForm {
   readonly capacity: string;
   /** People may leave and come back. */
   readonly reentry: boolean;
+  /** Tickets in each kiosk's reserve; empty for none. */
+  readonly keep: string;
   readonly categories: readonly CategoryForm[];
 }
 export const TIMES = ['starts', 'ends', 'salesEnd'] as const;
@@ -32,7 +34,8 @@ export interface CategoryForm {
   readonly quota: string;
 }
 
-export type FormMistake = 'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota';
+export type FormMistake =
+  'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
 /** What the form needs to know of the site. */
@@ -48,12 +51,20 @@ export function formOf(event: EventState | null, { timeZone, currency }: FormSit
   const time = (at: string | undefined) => (at === undefined ? '' : localInput(at, timeZone));
   const times = { starts: time(event?.starts), ends: time(event?.ends), salesEnd: time(event?.salesEnd) };
   if (event === null)
-    return { name: '', ...times, capacity: '100', reentry: false, categories: [{ id: null, key: 0, name: '', price: '', quota: '' }] };
+    return {
+      name: '',
+      ...times,
+      capacity: '100',
+      reentry: false,
+      keep: '',
+      categories: [{ id: null, key: 0, name: '', price: '', quota: '' }],
+    };
   return {
     name: event.name,
     ...times,
     capacity: String(event.capacity),
     reentry: event.reentry === true,
+    keep: event.keep ? String(event.keep) : '',
     categories: event.categories.map(({ id, name, price, quota }, key) => ({
       id,
       key,
@@ -89,6 +100,8 @@ export function actionOf(
   if (name === '') return { ok: false, mistake: 'name' };
   const capacity = /^\d+$/.test(form.capacity.trim()) ? Number(form.capacity) : 0;
   if (capacity < 1 || capacity > MAX_CAPACITY) return { ok: false, mistake: 'capacity' };
+  const keep = Number(form.keep);
+  if (!/^\d*$/.test(form.keep.trim()) || keep > MAX_KEEP) return { ok: false, mistake: 'keep' };
   if (TIMES.some((time) => form[time] !== '' && Number.isNaN(Date.parse(`${form[time]}:00Z`)))) return { ok: false, mistake: 'time' };
   if (form.ends !== '' && form.ends <= form.starts) return { ok: false, mistake: 'order' };
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, mistake: 'categories' };
@@ -121,6 +134,7 @@ export function actionOf(
       categories,
       ...(times as EventTimes),
       ...(form.reentry ? { reentry: true } : {}),
+      ...(keep === 0 ? {} : { keep }),
     };
     return { ok: true, action: { kind: 'create', event: made } };
   }
@@ -134,6 +148,7 @@ export function actionOf(
     ...times,
     ...(capacity === event.capacity ? {} : { capacity }),
     ...(form.reentry === (event.reentry === true) ? {} : { reentry: form.reentry }),
+    ...(keep === (event.keep ?? 0) ? {} : { keep }),
     ...(sameCategories ? {} : { categories }),
   };
   return { ok: true, action: Object.keys(changed).length === 0 ? null : { kind: 'change', event: event.id, ...changed } };

@@ -11,6 +11,7 @@ import { KioskCard } from './KioskCard';
 import { MembershipHistory } from './MembershipHistory';
 import { MeshPicture } from './MeshPicture';
 import type { News } from './news';
+import { ReserveList } from './ReserveList';
 import type { ChangeWork } from './useChange';
 import { whyBlocked } from './useChange';
 
@@ -57,6 +58,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
           ))}
         </ul>
       </div>
+      <ReserveList view={view} />
       <AddForm blocked={blocked !== null} change={change} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
