@@ -30,24 +30,17 @@ export interface LoggedSale {
   claims: number;
 }
 
+/** Gives a kiosk a command with the command-line client. Rejects if it is refused. */
+export async function ask<A>(cluster: Cluster, kiosk: number, line: string): Promise<A> {
+  const args = [CLIENT, String(kiosk), '--site', cluster.site, '--data', cluster.dataFolder(kiosk), '--json', ...line.split(' ')];
+  return JSON.parse((await execute(process.execPath, args, { maxBuffer: ANSWER_BYTES })).stdout) as A;
+}
+
 /** A kiosk's whole log and its last state, read with the command-line client. */
 export async function wholeLog(cluster: Cluster, kiosk: number): Promise<{ state: ShowAnswer['state']; log: readonly LogEntryView[] }> {
   const log: LogEntryView[] = [];
   for (let from = 1; ; ) {
-    const args = [
-      CLIENT,
-      String(kiosk),
-      '--site',
-      cluster.site,
-      '--data',
-      cluster.dataFolder(kiosk),
-      '--json',
-      'show',
-      '--from',
-      String(from),
-    ];
-    const { stdout } = await execute(process.execPath, args, { maxBuffer: ANSWER_BYTES });
-    const answer = JSON.parse(stdout) as ShowAnswer;
+    const answer = await ask<ShowAnswer>(cluster, kiosk, `show --from ${from}`);
     expect(answer).toMatchObject({ ok: true, confirmed: true, firstSlot: 1 });
     log.push(...answer.log);
     if (answer.nextSlot === undefined) return { state: answer.state, log };

@@ -116,9 +116,15 @@ export class Cluster {
 
   /** Starts kiosks that only have to vote. Without a window they start much faster. */
   runHeadless(...ids: number[]): void {
+    this.runHeadlessOn([], ...ids);
+  }
+
+  /** @param host the beginning of a command line that runs on another host */
+  runHeadlessOn(host: readonly string[], ...ids: number[]): void {
+    const [program, ...words] = [...host, process.execPath];
     for (const id of ids) {
       const args = [path.join(ROOT, 'out/main/kiosk.js'), String(id), '--site', this.site, '--data', this.dataFolder(id)];
-      this.headless.push(spawn(process.execPath, args, { stdio: 'ignore' }));
+      this.headless.push(spawn(program!, [...words, ...args], { stdio: 'ignore' }));
     }
   }
 

@@ -1,0 +1,120 @@
+import { readFile } from 'node:fs/promises';
+import type { BuyAnswer } from '../shared/commands/buy';
+import type { SiteFile } from '../shared/site';
+import { ask, wholeLog } from './books';
+import {
+  closeShift,
+  createManager,
+  dollars,
+  fillCart,
+  go,
+  look,
+  type Order,
+  openShift,
+  print,
+  printOpen,
+  sellAndPrint,
+  signIn,
+  type Told,
+  touchSell,
+} from './boxOffice';
+import { Cable } from './cable';
+import { test as base, expect, result } from './cluster';
+
+const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
+const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
+const FLOAT = 500;
+const tickets = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Adult', n }], pay: 'cash' });
+
+const test = base.extend<{ cable: Cable }>({
+  cable: async ({ cluster }, use) => {
+    const { kiosks } = JSON.parse(await readFile(cluster.site, 'utf8')) as SiteFile;
+    const cable = await Cable.to(kiosks[0]!.port);
+    if (typeof cable === 'string') {
+      base.skip(!process.env.CI, cable);
+      throw new Error(cable);
+    }
+    await use(cable);
+    await cable.close();
+  },
+});
+test.use({ site: ['--event', 'match=1000:1200'] });
+
+test('a kiosk that is cut off in a rush sells and prints on, also after a power cut, and reports each sale once', async ({
+  cluster,
+  cable,
+}) => {
+  cluster.runHeadlessOn(cable.farEnd, 2, 3);
+  let { page } = await cluster.open(1);
+  const bar = () => page.getByTestId('majority-bar');
+  const here: Told[] = [];
+  const there: BuyAnswer[] = [];
+  /** Serves a customer here while the other kiosks serve one each. */
+  const rush = async (serve: Promise<Told>) => {
+    const others = [2, 3].map((kiosk) => {
+      // Like any client, it repeats its request during an election.
+      const line = `buy 2 --id rush-${kiosk}-${here.length}`;
+      return expect(async () => there.push(await ask(cluster, kiosk, line))).toPass();
+    });
+    const [told] = await Promise.all([serve, ...others]);
+    here.push(told);
+  };
+
+  await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
+    await createManager(page, ANN);
+    await openShift(page, FLOAT);
+    await go(page, 'Events');
+    await page.getByRole('button', { name: 'Edit Match' }).click();
+    await page.getByLabel('at each kiosk for when the network is down').fill('12');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await go(page, 'Kiosks');
+    await expect(page.getByText(/Kiosk \d holds 12 tickets/)).toHaveCount(3);
+    await go(page, 'Sell');
+    await rush(sellAndPrint(page, tickets(1)));
+    await expect(page.locator('.event')).toContainText('995 of 1,000 left');
+  });
+
+  await test.step('the network fails during a sale, and the queue keeps moving', async () => {
+    await fillCart(page, tickets(2));
+    cable.cut();
+    await rush(touchSell(page));
+    await print(page);
+    await expect(bar()).toContainText('Cut off: 10 tickets left here');
+    await rush(sellAndPrint(page, tickets(4)));
+    await expect(result(page)).toContainText(/saved here, not yet reported.*Printed/);
+    await expect(page.locator('.event')).toContainText('6 left here');
+    await rush(fillCart(page, tickets(3)).then(() => touchSell(page)));
+  });
+
+  await test.step('after a power cut it offers the unprinted sale, and sells only what is left', async () => {
+    await cluster.close(1);
+    ({ page } = await cluster.open(1));
+    await expect(bar()).toContainText('Cut off: 3 tickets left here');
+    await signIn(page, ANN);
+    const open = await look(page);
+    await printOpen(page, open, here.at(-1)!.sale);
+    await open.getByRole('button', { name: 'Close' }).click();
+    await fillCart(page, tickets(4));
+    await expect(page.locator('.sell-button')).toBeDisabled();
+    await expect(page.locator('.why')).toContainText('Not that many left here');
+    await ask(cluster, 2, 'event change match --price adult=15');
+    await rush(sellAndPrint(page, tickets(2)));
+  });
+
+  await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
+    cable.mend();
+    await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
+    await expect(result(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
+    const cash = FLOAT + here.reduce((sum, { total }) => sum + total, 0);
+    expect((await closeShift(page, cash)).sums).toMatchObject({ 'Expected in the drawer': dollars(cash), Difference: dollars(0) });
+    const numbers = [...here, ...there].flatMap((sale) => sale.tickets);
+    expect(new Set(numbers).size).toBe(numbers.length);
+    for (const { state, log } of await Promise.all([1, 2, 3].map((kiosk) => wholeLog(cluster, kiosk)))) {
+      expect(state.events).toMatchObject([{ sold: numbers.length, remaining: 1000 - numbers.length }]);
+      const reported = log.flatMap(({ commands }) => commands.flatMap((command) => command.result.sales ?? []));
+      expect(reported).toMatchObject(
+        here.slice(1).map((told) => ({ sale: told.sale, total: told.total, items: [{ tickets: told.tickets }] })),
+      );
+    }
+  });
+});
