@@ -14,8 +14,8 @@ import { seasonFile } from './start/season.mjs';
 
 const HELP = `npm run demo [-- --pictures DIR] [--fast]
 
-A demo of two minutes that plays by itself: three kiosks sell from one pool, the leader is killed, the others continue, it
-returns, and a fourth kiosk is added. Each step is explained, and pictures of the windows are saved.
+A demo of two minutes that plays by itself: three kiosks sell from one pool, the leader is killed, the others continue, one
+sells on alone, all return, and a fourth kiosk is added. Each step is explained, and pictures of the windows are saved.
 
   --pictures DIR   save the pictures there; default: test-results/demo, which is emptied first
   --fast           no pauses for reading
@@ -23,8 +23,10 @@ returns, and a fourth kiosk is added. Each step is explained, and pictures of th
 
 const KIOSKS = [1, 2, 3];
 const FOURTH = 4;
+/** Tickets in each kiosk's reserve. */
+const KEEP = 10;
 /** Time to read a sentence and look at three windows. */
-const READ_MS = 11_000;
+const READ_MS = 9_000;
 /** Pause between two clicks. */
 const TOUCH_MS = 900;
 /** General timeout. */
@@ -136,6 +138,19 @@ class Stage {
     await this.page(id).getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
   }
 
+  /** Gives each kiosk a reserve of the selected event. Ends on the screen that lists them. */
+  async keep(id) {
+    const page = this.page(id);
+    const event = await page.locator('.event[aria-pressed=true] .event-name').textContent();
+    await this.go(id, 'Events');
+    await page.getByRole('button', { name: `Edit ${event}`, exact: true }).click();
+    await page.getByLabel('at each kiosk for when the network is down').fill(String(KEEP));
+    await this.pause(TOUCH_MS);
+    await page.getByRole('button', { name: 'Save' }).click();
+    await this.go(id, 'Kiosks');
+    for (const kiosk of KIOSKS) await page.getByText(`Kiosk ${kiosk} holds ${KEEP} tickets`).scrollIntoViewIfNeeded();
+  }
+
   async leader(seenFrom) {
     const bar = this.page(seenFrom)
       .getByTestId('majority-bar')
@@ -183,6 +198,10 @@ async function play(stage) {
   await Promise.all([stage.print(2), stage.print(3)]);
   await stage.show(`Two clerks sell at the same moment: ${both.join(' and ')}. No number is sold twice.`, 2, 3);
 
+  await stage.keep(1);
+  await stage.show(`A manager lets each kiosk keep ${KEEP} tickets in reserve, for when the network is down.`, 1);
+  await stage.go(1, 'Sell');
+
   const leader = await stage.leader(1);
   const [next, third] = KIOSKS.filter((id) => id !== leader);
   await stage.kill(leader);
@@ -196,8 +215,22 @@ async function play(stage) {
     third,
   );
 
-  await stage.open(leader);
-  await stage.show(`Kiosk ${leader} is back. It remembers its own sales and has caught up with the others.`, leader);
+  await stage.kill(third);
+  await stage.page(next).getByText(`Cut off: ${KEEP} tickets left here`).waitFor();
+  const alone = await stage.sell(next, 3);
+  await stage.print(next);
+  await stage
+    .page(next)
+    .getByText(`Cut off: ${KEEP - 3} tickets left here`)
+    .waitFor();
+  await stage.show(`Kiosk ${third} was killed, too. Kiosk ${next} is alone, and still sells and prints from its reserve: ${alone}.`, next);
+
+  await Promise.all([stage.open(leader), stage.open(third), stage.page(next).getByText('1 sale reported').waitFor()]);
+  await stage.show(
+    `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${next} has reported the sale that it made alone.`,
+    next,
+    leader,
+  );
 
   await stage.open(FOURTH, 1);
   await stage.go(next, 'Kiosks');
