@@ -45,22 +45,22 @@ export type Code =
   | 'minority-sold'
   | 'minority-read';
 
-export interface Violation {
-  readonly code: Code;
+export interface Violation<C extends string = Code> {
+  readonly code: C;
   readonly message: string;
   /** The part of the history or the logs that shows it. */
   readonly evidence: readonly unknown[];
 }
 
-/** Collects violations. */
-export class Findings {
-  readonly violations: Violation[] = [];
+/** Collects violations. `More`: the codes that another checker adds. */
+export class Findings<More extends string = never> {
+  readonly violations: Violation<Code | More>[] = [];
 
-  add(code: Code, message: string, ...evidence: readonly unknown[]): void {
+  add(code: Code | More, message: string, ...evidence: readonly unknown[]): void {
     this.violations.push({ code, message, evidence: evidence.filter((item) => item !== undefined && item !== null) });
   }
 
-  get codes(): readonly Code[] {
+  get codes(): readonly (Code | More)[] {
     return [...new Set(this.violations.map(({ code }) => code))];
   }
 }

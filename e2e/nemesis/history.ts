@@ -1,4 +1,4 @@
-import type { Answer, AppliedReason, LocalReason, LogEntryView, Reason } from '../../shared/answers';
+import type { Answer, AppliedReason, EventState, LocalReason, LogEntryView, Reason } from '../../shared/answers';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyAnswer, BuyItem } from '../../shared/commands/buy';
 import type { CancelAnswer } from '../../shared/commands/cancel';
@@ -52,7 +52,7 @@ export interface Shown {
   readonly confirmed: boolean;
   readonly applied: Slot;
   readonly hash: string;
-  readonly events: readonly { readonly id: string; readonly capacity: number; readonly sold: number; readonly remaining: number }[];
+  readonly events: readonly Pick<EventState, 'id' | 'capacity' | 'sold' | 'remaining' | 'lent'>[];
   readonly log: readonly LogEntryView[];
 }
 
@@ -138,7 +138,7 @@ export function attemptOf(frame: Frame, call: CommandCall | ShowCall, answer: An
 }
 
 function shownOf({ confirmed, state, log }: ShowAnswer): Shown {
-  const events = state.events.map(({ id, capacity, sold, remaining }) => ({ id, capacity, sold, remaining }));
+  const events = state.events.map(({ id, capacity, sold, remaining, lent = 0 }) => ({ id, capacity, sold, remaining, lent }));
   return { confirmed, applied: state.applied, hash: state.hash, events, log };
 }
 

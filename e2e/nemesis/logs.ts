@@ -36,7 +36,7 @@ export function nameOf({ kiosk, sequence }: Dump): string {
 }
 
 /** Compares the dumps and returns the longest. */
-export function compareDumps(dumps: readonly Dump[], findings: Findings): readonly LogEntryView[] {
+export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'add'>): readonly LogEntryView[] {
   let longest: Dump | null = null;
   for (const dump of dumps) {
     checkSlots(dump, findings);
@@ -57,14 +57,14 @@ export function compareDumps(dumps: readonly Dump[], findings: Findings): readon
   return longest.entries;
 }
 
-function checkSlots(dump: Dump, findings: Findings): void {
+function checkSlots(dump: Dump, findings: Pick<Findings, 'add'>): void {
   const wrong = dump.entries.findIndex(({ slot }, index) => slot !== index + 1);
   if (wrong < 0) return;
   const entry = dump.entries[wrong];
   findings.add('log-gap', `${nameOf(dump)}: entry ${wrong + 1} of the log has slot ${entry?.slot}`, dump.entries[wrong - 1], entry);
 }
 
-function checkSame(dump: Dump, longest: Dump, agreed: readonly string[], findings: Findings): void {
+function checkSame(dump: Dump, longest: Dump, agreed: readonly string[], findings: Pick<Findings, 'add'>): void {
   const wrong = dump.entries.findIndex((entry, index) => signature(entry) !== agreed[index]);
   if (wrong < 0) return;
   findings.add(
@@ -75,7 +75,7 @@ function checkSame(dump: Dump, longest: Dump, agreed: readonly string[], finding
   );
 }
 
-function checkGrowth(dumps: readonly Dump[], findings: Findings): void {
+function checkGrowth(dumps: readonly Dump[], findings: Pick<Findings, 'add'>): void {
   const before = new Map<KioskId, Dump>();
   for (const dump of [...dumps].sort((a, b) => a.sequence - b.sequence)) {
     const earlier = before.get(dump.kiosk);

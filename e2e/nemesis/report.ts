@@ -8,12 +8,7 @@ const EVIDENCE_LETTERS = 700;
 
 /** The result as text: the violations with examples, and the numbers about the history. */
 export function formatVerdict({ violations, tooLittle, figures }: Verdict): string {
-  const codes = [...new Set(violations.map(({ code }) => code))];
-  const lines = codes.flatMap((code) => {
-    const found = violations.filter((violation) => violation.code === code);
-    const more = found.length > EXAMPLES ? [`  and ${found.length - EXAMPLES} more`] : [];
-    return [`VIOLATION ${code} (${found.length})`, ...found.slice(0, EXAMPLES).flatMap(exampleLines), ...more];
-  });
+  const lines = violationLines(violations);
   lines.push(...tooLittle.map((reason) => `TOO LITTLE ${reason}`));
   lines.push(
     Object.entries(figures)
@@ -23,6 +18,15 @@ export function formatVerdict({ violations, tooLittle, figures }: Verdict): stri
   return lines.join('\n');
 }
 
-function exampleLines({ message, evidence }: Violation): readonly string[] {
+export function violationLines(violations: readonly Violation<string>[]): string[] {
+  const codes = [...new Set(violations.map(({ code }) => code))];
+  return codes.flatMap((code) => {
+    const found = violations.filter((violation) => violation.code === code);
+    const more = found.length > EXAMPLES ? [`  and ${found.length - EXAMPLES} more`] : [];
+    return [`VIOLATION ${code} (${found.length})`, ...found.slice(0, EXAMPLES).flatMap(exampleLines), ...more];
+  });
+}
+
+function exampleLines({ message, evidence }: Violation<string>): readonly string[] {
   return [`  ${message}`, ...evidence.map((item) => `      ${JSON.stringify(item).slice(0, EVIDENCE_LETTERS)}`)];
 }
