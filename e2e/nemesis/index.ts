@@ -8,17 +8,19 @@ import { parseArgs } from 'node:util';
 import { type Course, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, furnish, type Sandbox } from './sandbox';
 
-const HELP = `npm run nemesis -- [--runs 20] [--seconds 20] [--seed N] [--cuts 3|5 [--most N]] [--keep] [--report FILE]
+const HELP = `npm run nemesis -- [--runs 20] [--seconds 20] [--seed N] [--cuts 3|5 [--most N]] [--reserves] [--keep] [--report FILE]
 
 Runs real kiosks and clients with real faults: kiosks are killed and paused, packets are cut off, lost and delayed, clocks
 jump, a disk is full, and members change. Then it checks what the clients saw: every request took effect at most once, no
 ticket was sold twice, no cancelled sale came back, and all answers fit one order of events (linearizability).
 
-  --runs N      number of runs (20)
+  --runs N      number of runs (20; 1 with --cuts or --reserves)
   --seconds N   length of each run (20)
   --seed N      seed of the first run; the next ones count up. A seed repeats the faults, but not the exact timing
   --cuts N      instead: N kiosks, with every minority cut off in one or both directions
   --most N      at most this many of those cuts
+  --reserves    instead: three kiosks with reserves are cut off in turn, then all at once, and must go on selling. Then the
+                event is sold out. Every sale must be in the log once, and no number on two tickets
   --keep        keep the folders of all runs, not only of failed ones
   --report F    also write the results to a file, as JSON
 
@@ -44,6 +46,7 @@ async function main(): Promise<boolean> {
       seed: { type: 'string', default: String(Math.floor(Math.random() * SEEDS)) },
       cuts: { type: 'string' },
       most: { type: 'string' },
+      reserves: { type: 'boolean', default: false },
       keep: { type: 'boolean', default: false },
       report: { type: 'string' },
       /** One run in this folder, inside the sandbox. */
@@ -59,15 +62,17 @@ async function main(): Promise<boolean> {
     await single(values.within);
     return true;
   }
-  const runs = whole(values.runs ?? (values.cuts === undefined ? String(RUNS) : '1'), 'runs', 1, SECONDS_MAX);
-  const course: Course =
-    values.cuts === undefined
+  if (values.reserves && values.cuts !== undefined) throw new Error('use either --reserves or --cuts');
+  const course: Course = values.reserves
+    ? { kind: 'reserves' }
+    : values.cuts === undefined
       ? { kind: 'drawn', seconds: whole(values.seconds, 'seconds', 1, SECONDS_MAX) }
       : {
           kind: 'cuts',
           kiosks: whole(values.cuts, 'cuts', 3, 5),
           most: values.most === undefined ? Number.MAX_SAFE_INTEGER : whole(values.most, 'most', 1, SECONDS_MAX),
         };
+  const runs = whole(values.runs ?? String(course.kind === 'drawn' ? RUNS : 1), 'runs', 1, SECONDS_MAX);
   const first = whole(values.seed, 'seed', 0, Number.MAX_SAFE_INTEGER);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
@@ -89,7 +94,7 @@ async function main(): Promise<boolean> {
 /** Starts this program again in its own namespaces, for one run with a time limit. */
 async function inSandbox(sandbox: Sandbox, folder: string, { seed, course }: Pick<RunOptions, 'seed' | 'course'>): Promise<RunResult> {
   // Nothing has failed, but the run proves nothing.
-  if (!sandbox.ok && course.kind === 'cuts')
+  if (!sandbox.ok && course.kind !== 'drawn')
     return { seed, ok: true, report: '', missing: [`cuts of the network: ${sandbox.why}`], faults: {}, figures: null };
   await mkdir(folder, { recursive: true });
   const options: RunOptions = { seed, course, folder, programs: import.meta.dirname, without: sandbox.ok ? null : sandbox.why };

@@ -23,8 +23,7 @@ export interface SitePlan {
   readonly programs: string;
   readonly kiosks: readonly KioskId[];
   readonly members: number;
-  /** In the format of `site create`. */
-  readonly events: readonly string[];
+  readonly events: readonly { readonly event: string; readonly capacity: number; readonly priceCents: number; readonly keep?: number }[];
   /** Null if all kiosks use this machine's own network. */
   readonly hosts: Hosts | null;
   /** The path of libfaketime, or null if all kiosks have the machine's clock. */
@@ -45,9 +44,9 @@ export class Kiosks {
   static async make(plan: SitePlan): Promise<Kiosks> {
     const kiosks = new Kiosks(plan);
     const args = ['--site', 'nemesis', '--kiosks', String(plan.kiosks.length), '--members', String(plan.members)];
-    const events = plan.events.flatMap((event) => ['--event', event]);
+    const events = plan.events.flatMap(({ event, capacity, priceCents }) => ['--event', `${event}=${capacity}:${priceCents}`]);
     await execute(process.execPath, [path.join(plan.programs, 'site.js'), 'create', kiosks.siteFolder, ...args, ...events]);
-    await kiosks.place();
+    await kiosks.completeSiteFile();
     for (const kiosk of plan.kiosks) {
       await mkdir(kiosks.data(kiosk), { recursive: true });
       if (plan.clockLibrary !== null)
@@ -139,8 +138,8 @@ export class Kiosks {
     return hosts === null ? command : hosts.on(kiosk, command);
   }
 
-  /** Gives every kiosk its address. */
-  private async place(): Promise<void> {
+  /** Gives every kiosk its address, and every event its `keep`. */
+  private async completeSiteFile(): Promise<void> {
     const { hosts, kiosks } = this.plan;
     const site = await this.site();
     const ports = hosts === null ? await freePorts(kiosks.length) : kiosks.map(() => PORT);
@@ -149,7 +148,8 @@ export class Kiosks {
       host: hosts === null ? kiosk.host : hosts.address(kiosk.id),
       port: ports[index]!,
     }));
-    await writeFile(this.siteFile, JSON.stringify({ ...site, kiosks: placed }));
+    const events = site.events.map((event, index) => ({ ...event, keep: this.plan.events[index]?.keep }));
+    await writeFile(this.siteFile, JSON.stringify({ ...site, events, kiosks: placed }));
   }
 }
 

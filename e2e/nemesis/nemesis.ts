@@ -57,14 +57,18 @@ export class Nemesis {
     return this.turn;
   }
 
-  private async carryOut({ fault, lastsMs }: PlannedFault): Promise<void> {
+  private carryOut({ fault, lastsMs }: PlannedFault): Promise<void> {
+    return this.during(fault, () => pause(lastsMs));
+  }
+
+  /** Keeps up a fault until the action has ended. An error of either is added to `problems`. */
+  async during(fault: Fault, action: () => Promise<unknown>): Promise<void> {
     const start = now();
     try {
       const heal = await this.inject(fault);
       if (heal === null) return;
       this.done.set(fault.kind, (this.done.get(fault.kind) ?? 0) + 1);
-      await pause(lastsMs);
-      await heal();
+      await action().finally(heal);
     } catch (error) {
       this.problems.push(`${faultWords(fault)}: ${(error as Error).message}`);
     } finally {

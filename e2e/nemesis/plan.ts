@@ -185,6 +185,11 @@ function weighted(random: Random, choice: readonly Weighted[]): Weighted {
   return choice.at(-1)!;
 }
 
+/** A line of plan.txt. */
+export function plannedWords({ fault, at, lastsMs }: PlannedFault): string {
+  return `${at} +${lastsMs} ${faultWords(fault)}`;
+}
+
 /** A short description of a fault. */
 export function faultWords(fault: Fault): string {
   const { kind, ...how } = fault;

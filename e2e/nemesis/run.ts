@@ -2,23 +2,26 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import { type Aftermath, aftermathOf, opened, type Scene } from './aftermath';
-import { check, type Verdict } from './checker';
+import { aftermathOf, opened } from './aftermath';
+import { check } from './checker';
 import { CONTESTED, crowd, ENDLESS } from './clients';
 import { findClockLibrary } from './clock';
 import { SmallDisk } from './disk';
 import { type HistoryLine, type Isolation, isAttempt } from './history';
 import { Hosts } from './hosts';
-import { Kiosks } from './kiosks';
+import { Kiosks, type SitePlan } from './kiosks';
 import { Links } from './links';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
-import { cuts, drawPlan, type FaultKind, faultWords, lengthOf, type Means, type PlannedFault } from './plan';
+import { cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
 import type { EventPlan } from './pools';
 import { now, Recorder } from './recorder';
 import { formatVerdict } from './report';
 import { Requester } from './requester';
+import { RESERVED } from './reserves/clients';
+import { reservesTrial } from './reserves/trial';
 import { firstLine } from './sandbox';
+import type { Outcome, Stage, Trial } from './trial';
 
 const SECOND_MS = 1_000;
 /** With fewer sales per second, a run proves nothing. */
@@ -33,7 +36,9 @@ export type Course =
   /**
    * Minorities are cut off in one or both directions, and all kiosks are members. `most`: the highest number of cuts, drawn at random.
    */
-  | { readonly kind: 'cuts'; readonly kiosks: number; readonly most: number };
+  | { readonly kind: 'cuts'; readonly kiosks: number; readonly most: number }
+  /** Three kiosks with reserves are cut off in turn, then all at once, and go on selling. */
+  | { readonly kind: 'reserves' };
 
 export interface RunOptions {
   readonly seed: number;
@@ -54,59 +59,66 @@ export interface RunResult {
   /** Faults that are not possible on this machine, and why. */
   readonly missing: readonly string[];
   readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
-  readonly figures: Verdict['figures'] | null;
+  readonly figures: Outcome['figures'];
 }
 
 /** Runs one site with clients and faults, from the founding to the check. */
 export async function run(options: RunOptions): Promise<RunResult> {
-  const { folder, seed, course } = options;
+  const { folder, programs, seed, course } = options;
   const random = new Random(seed);
-  const ids = Array.from({ length: course.kind === 'cuts' ? course.kiosks : 5 }, (_, index) => index + 1);
+  const site = siteOf(course);
+  const ids = Array.from({ length: site.size }, (_, index) => index + 1);
   const { hosts, disk, clockLibrary, missing } = await meansOf(options, random, ids);
   const means: Means = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk?.kiosk ?? null };
-  const plan = course.kind === 'drawn' ? drawPlan(random, ids, means, course.seconds * SECOND_MS) : cuts(random, ids, course.most);
-  const seconds = course.kind === 'drawn' ? course.seconds : lengthOf(plan) / SECOND_MS;
-  await writeFile(path.join(folder, 'plan.txt'), plan.map(({ fault, at, lastsMs }) => `${at} +${lastsMs} ${faultWords(fault)}\n`).join(''));
-  const members = course.kind === 'drawn' ? 3 : ids.length;
-  const events = [CONTESTED, ENDLESS].map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
-  const kiosks = await Kiosks.make({ folder, programs: options.programs, kiosks: ids, members, events, hosts, clockLibrary });
+  const trial = course.kind === 'reserves' ? reservesTrial(random, ids, means) : timedTrial(course, random, ids, means);
+  await writeFile(path.join(folder, 'plan.txt'), `${trial.plan.join('\n')}\n`);
+  const kiosks = await Kiosks.make({ folder, programs, kiosks: ids, members: site.members, events: site.events, hosts, clockLibrary });
   const recorder = new Recorder(path.join(folder, 'history.jsonl'));
   const links = new Links((kiosk) => kiosks.data(kiosk));
   const requester = new Requester(links, recorder);
   const operator = new Operator(ids, links, requester, new Random(random.int(0, 2 ** 31)));
   const nemesis = new Nemesis({ kiosks, operator, recorder, hosts, disk });
   try {
-    const scene: Scene = { kiosks, operator, requester, links };
+    const stage: Stage = { kiosks, operator, requester, links, nemesis, history: recorder.history };
     await kiosks.startAll();
-    const open = await opened(scene);
-    let aftermath: Aftermath = { ok: false, why: '' };
-    if (open.ok) {
-      await Promise.all([crowd(ids, requester, random, now() + seconds * SECOND_MS), nemesis.run(plan)]);
-      aftermath = await aftermathOf(scene);
-    } else aftermath = open;
-    const verdict = aftermath.ok
-      ? check(
-          { history: recorder.history, dumps: aftermath.dumps, events: await plansOf(kiosks) },
-          { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S },
-        )
-      : null;
-    const problems = [
-      ...(aftermath.ok ? [] : [aftermath.why]),
-      ...nemesis.problems,
-      ...requester.problems,
-      ...kiosks.died,
-      ...tooCalm(plan, nemesis, seconds),
-      // With other faults at the same time, the majority may have had problems too.
-      ...(course.kind === 'cuts' ? idleMajorities(recorder.history) : []),
-    ];
-    const right = verdict === null || (verdict.violations.length === 0 && verdict.tooLittle.length === 0);
-    const report = [...problems, ...(verdict === null || right ? [] : [formatVerdict(verdict)])].join('\n');
-    return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures: verdict?.figures ?? null };
+    const open = await opened(stage);
+    const { problems, figures } = open.ok ? await trial.run(stage) : { problems: [open.why], figures: null };
+    const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.died].join('\n');
+    return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
   } finally {
     links.close();
     await kiosks.killAll();
     await recorder.close();
   }
+}
+
+function siteOf(course: Course): Pick<SitePlan, 'members' | 'events'> & { readonly size: number } {
+  if (course.kind === 'reserves') return { size: 3, members: 3, events: [RESERVED, ENDLESS] };
+  const events = [CONTESTED, ENDLESS];
+  return course.kind === 'cuts' ? { size: course.kiosks, members: course.kiosks, events } : { size: 5, members: 3, events };
+}
+
+/** Faults at planned times, and a check of linearizability. */
+function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Random, ids: readonly KioskId[], means: Means): Trial {
+  const plan = course.kind === 'drawn' ? drawPlan(random, ids, means, course.seconds * SECOND_MS) : cuts(random, ids, course.most);
+  const seconds = course.kind === 'drawn' ? course.seconds : lengthOf(plan) / SECOND_MS;
+  return {
+    plan: plan.map(plannedWords),
+    async run(stage) {
+      const { kiosks, requester, nemesis, history } = stage;
+      await Promise.all([crowd(ids, requester, random, now() + seconds * SECOND_MS), nemesis.run(plan)]);
+      const aftermath = await aftermathOf(stage);
+      // With other faults at the same time, the majority may have had problems too.
+      const problems = [...tooCalm(plan, nemesis, seconds), ...(course.kind === 'cuts' ? idleMajorities(history) : [])];
+      if (!aftermath.ok) return { problems: [aftermath.why, ...problems], figures: null };
+      const verdict = check(
+        { history, dumps: aftermath.dumps, events: await plansOf(kiosks) },
+        { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S },
+      );
+      if (verdict.violations.length + verdict.tooLittle.length > 0) problems.push(formatVerdict(verdict));
+      return { problems, figures: { ...verdict.figures } };
+    },
+  };
 }
 
 interface Field {
@@ -118,13 +130,13 @@ interface Field {
 
 /** What is possible on this machine. Cuts need a separate network. */
 async function meansOf({ course, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Field> {
-  const clockLibrary = course.kind === 'drawn' ? findClockLibrary() : null;
-  const missing = course.kind === 'drawn' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
+  const clockLibrary = course.kind !== 'cuts' ? findClockLibrary() : null;
+  const missing = course.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
   if (without !== null) {
     return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${without}`] };
   }
   const hosts = await Hosts.up(kiosks).catch((error: unknown) => {
-    if (course.kind === 'cuts') throw error;
+    if (course.kind !== 'drawn') throw error;
     missing.push(`faults of the network: ${firstLine(error)}`);
     return null;
   });

@@ -1,0 +1,89 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Random } from '../../../main/simulator/random';
+import type { KioskId } from '../../../shared/ballot';
+import type { BuyAnswer } from '../../../shared/commands/buy';
+import { type Attempt, type BuyAttempt, type CommandCall, isSettled } from '../history';
+import type { Requester } from '../requester';
+
+/** A reserve lasts for several seconds, and the pool for several minutes. */
+export const RESERVED = { event: 'match', category: 'adult', capacity: 30_000, priceCents: 1_200, keep: 200 };
+
+const THINK_MS = [20, 160] as const;
+/** Some requests time out before their kiosk notices that it is cut off. */
+const TIMEOUT_MS = [300, 2_500] as const;
+/** A kiosk that is cut off can't print a sale that is in the log. The queue must not wait long for that. */
+const PRINT_MS = [50, 200] as const;
+const PATIENT_MS = 30_000;
+const RETRY_MS = 40;
+const TRIES_MAX = 4;
+const TICKETS_MAX = 3;
+const ELSEWHERE = 0.3;
+/** The client acts as if it had missed the answer. */
+const MISSED = 0.08;
+const PRINTED = 0.8;
+const PRINTED_AGAIN = 0.3;
+const REMEMBERED = 15;
+
+export class Client {
+  private counter = 0;
+  private readonly sales: BuyAnswer[] = [];
+
+  constructor(
+    private readonly name: string,
+    private readonly home: KioskId,
+    private readonly kiosks: readonly KioskId[],
+    private readonly requester: Requester,
+    private readonly random: Random,
+  ) {}
+
+  /** Buys and claims prints until it is stopped. */
+  async shop(stop: AbortSignal): Promise<void> {
+    const { random, sales } = this;
+    while (!stop.aborted) {
+      const { kiosk, outcome } = (await this.insist(this.home, this.buyCall(random.int(1, TICKETS_MAX)))) as BuyAttempt;
+      if (outcome.kind === 'ok') {
+        sales.push(outcome.answer);
+        if (random.chance(PRINTED)) await this.insist(kiosk, this.printCall(outcome.answer));
+        if (random.chance(PRINTED_AGAIN)) await this.insist(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
+      }
+      await pause(random.int(...THINK_MS));
+    }
+  }
+
+  /** Buys at a connected kiosk. @returns false if it is refused @throws Error if there is no final answer */
+  async buy(n: number): Promise<boolean> {
+    const call = this.buyCall(n);
+    for (let tries = 0; tries < TRIES_MAX; tries += 1) {
+      const attempt = await this.requester.ask(this.name, this.home, call, PATIENT_MS);
+      if (isSettled(attempt)) return attempt.outcome.kind === 'ok';
+    }
+    throw new Error(`kiosk ${this.home} gave no final answer to ${call.requestId}`);
+  }
+
+  /** Repeats a request, sometimes at another kiosk, until it is answered or the client gives up. */
+  private async insist(kiosk: KioskId, call: CommandCall, tries = TRIES_MAX): Promise<Attempt> {
+    const [least, most] = call.op === 'print' ? PRINT_MS : TIMEOUT_MS;
+    const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(least, most));
+    if (tries === 1 || (isSettled(attempt) && !this.random.chance(MISSED))) return attempt;
+    await pause(RETRY_MS);
+    return this.insist(this.somewhere(), call, tries - 1);
+  }
+
+  private somewhere(): KioskId {
+    return this.random.chance(ELSEWHERE) ? this.random.pick(this.kiosks) : this.home;
+  }
+
+  private buyCall(n: number): CommandCall {
+    return { op: 'buy', requestId: this.newId(), items: [{ event: RESERVED.event, category: RESERVED.category, n }] };
+  }
+
+  private printCall({ sale, items }: BuyAnswer): CommandCall {
+    const tickets = items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
+    return { op: 'print', requestId: this.newId(), sale, tickets };
+  }
+
+  private newId(): string {
+    this.counter += 1;
+    return `${this.name}:${this.counter}`;
+  }
+}
