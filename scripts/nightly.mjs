@@ -10,7 +10,7 @@ const HELP = `npm run nightly [-- --minutes 30]
 Long versions of the tests and the benches, one after another. They take about 75 minutes, of which 30 are simulation:
 
   simulation  random seeds for this many minutes
-  nemesis     20 runs of 20 s with real kiosks, then cuts of every minority of three and of five kiosks
+  nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
   demo        the demo without pauses
@@ -24,6 +24,7 @@ function partsOf(minutes) {
     ['nemesis', 'nemesis', '--runs', '20', '--seconds', '20'],
     ['cuts of three', 'nemesis', '--cuts', '3'],
     ['cuts of five', 'nemesis', '--cuts', '5'],
+    ['reserves', 'nemesis', '--reserves', '--runs', '10'],
     ['fuzz', 'fuzz'],
     ['random clicks', path.join(ROOT, 'node_modules/@playwright/test/cli.js'), 'test', 'clicking', '--repeat-each', '45'],
     ['demo', path.join(ROOT, 'scripts', 'demo.mjs'), '--fast'],

@@ -72,11 +72,12 @@ async function twice(runOn) {
   return settle(first, await runOn([...new Set(first.failed.map(({ file }) => file))]));
 }
 
-/** Real kiosks with faults, for a short time: first all kinds mixed, then cuts of each minority of three and some of five. */
+/** Real kiosks with faults, for a short time: all kinds mixed, cuts of each minority of three and some of five, and reserves. */
 const NEMESIS = [
   ['--runs', '2', '--seconds', '15', '--seed', '1'],
   ['--cuts', '3', '--seed', '1'],
   ['--cuts', '5', '--most', '10', '--seed', '1'],
+  ['--reserves', '--seed', '2'],
 ];
 
 const QUICK = ['lint', 'types', 'unit', 'selling'];
