@@ -26,7 +26,7 @@ export function leftHere(view: View): number {
 }
 
 /** Whether a kiosk may be selling from its reserve, as seen from this one. */
-export function maySellAlone(view: KioskView, kiosk: number): boolean {
+export function mightBeAlone(view: KioskView, kiosk: number): boolean {
   if (kiosk === view.kiosk.id) return isAlone(view);
   const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
   return holds && !view.kiosks.some(({ id, linked }) => id === kiosk && linked);

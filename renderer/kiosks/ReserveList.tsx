@@ -1,6 +1,6 @@
 import type { KioskView } from '../../shared/service';
 import { ticketRanges } from '../../shared/ticketWords';
-import { maySellAlone } from '../common/alone';
+import { mightBeAlone } from '../common/alone';
 import { logTime } from '../common/format';
 import { messages } from '../messages';
 
@@ -17,7 +17,7 @@ export function ReserveList({ view }: { view: KioskView }) {
             <span>
               <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
               {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
-              {state === 'open' && maySellAlone(view, kiosk) && <span className="chip chip-low">{messages.reserve.maybeSold}</span>}
+              {state === 'open' && mightBeAlone(view, kiosk) && <span className="chip chip-low">{messages.reserve.maybeSold}</span>}
             </span>
             <span>
               {items.map(({ event, tickets }) => `${name(event)}: ${messages.result.numbers(ticketRanges(tickets))}`).join(' · ')}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/service';
 import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/shifts';
-import { maySellAlone } from '../common/alone';
+import { mightBeAlone } from '../common/alone';
 import { logTime, money } from '../common/format';
 import { messages } from '../messages';
 
@@ -75,7 +75,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
 
 /** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
 function Unreported({ shift: { kiosk }, view }: ShiftReportProps) {
-  if (kiosk !== view.kiosk.id) return maySellAlone(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
+  if (kiosk !== view.kiosk.id) return mightBeAlone(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
   const sales = view.reserve?.unreported.length ?? 0;
   return sales > 0 && <p className="dialog-warning">{messages.reserve.notInReport(sales)}</p>;
 }
