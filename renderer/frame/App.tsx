@@ -138,6 +138,7 @@ function Kiosk({ view }: { view: KioskView }) {
       <div className="stage">
         <Header
           view={view}
+          left={order.event?.open ? order.event.remaining : 0}
           notices={notices}
           onLook={() => setLooking(true)}
           onSetUp={() => setSettingUp(true)}

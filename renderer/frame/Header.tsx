@@ -15,6 +15,8 @@ const CLOCK_MS = 5_000;
 
 interface HeaderProps {
   readonly view: KioskView;
+  /** Tickets left of the event that is selected on Sell. */
+  readonly left: number;
   readonly notices: readonly NoticeItem[];
   readonly onLook: () => void;
   readonly onSetUp: () => void;
@@ -22,7 +24,7 @@ interface HeaderProps {
 }
 
 /** Always visible: the kiosk, its messages, the clerk, and whether the kiosk can sell. */
-export function Header({ view, notices, onLook, onSetUp, onShift }: HeaderProps) {
+export function Header({ view, left, notices, onLook, onSetUp, onShift }: HeaderProps) {
   const [open, setOpen] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.desk;
   const close = () => setOpen(null);
@@ -37,7 +39,7 @@ export function Header({ view, notices, onLook, onSetUp, onShift }: HeaderProps)
         <p className="identity-place">{view.site.place || view.site.id}</p>
       </div>
       <NoticeLines notices={notices} onLook={onLook} />
-      <MajorityBar view={view} />
+      <MajorityBar view={view} left={left} />
       <Clock timeZone={view.site.timeZone} />
       {isNew(view) && (
         <button

@@ -1,6 +1,6 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Unplug } from 'lucide-react';
 import type { KioskView } from '../../shared/service';
-import { isAlone, leftHere } from '../common/alone';
+import { isAlone } from '../common/alone';
 import { AgreementDots } from '../kiosks/AgreementDots';
 import { messages } from '../messages';
 import { standingOf } from '../sell/sellCheck';
@@ -16,7 +16,7 @@ const ICONS = {
 } as const;
 
 /** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
-export function MajorityBar({ view }: { view: KioskView }) {
+export function MajorityBar({ view, left }: { view: KioskView; left: number }) {
   const standing = standingOf(view);
   const Icon = ICONS[standing];
   return (
@@ -24,7 +24,7 @@ export function MajorityBar({ view }: { view: KioskView }) {
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
         <strong className="majority-word">
-          {standing === 'alone' ? messages.reserve.cutOff(leftHere(view)) : messages.majority[standing]}
+          {standing === 'alone' ? messages.reserve.cutOff(left) : messages.majority[standing]}
           {(standing === 'selling' || standing === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail">{detailOf(view)}</span>
