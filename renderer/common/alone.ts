@@ -31,3 +31,11 @@ export function mightBeAlone(view: KioskView, kiosk: number): boolean {
   const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
   return holds && !view.kiosks.some(({ id, linked }) => id === kiosk && linked);
 }
+
+/** Tickets that count as left, but that this connected kiosk may not get back from their reserves. */
+export function ticketsAway(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
+  const holders = (view.connection === 'selling' && !isAlone(view) ? view.reserves : [])
+    .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeAlone(view, kiosk)))
+    .flatMap(({ kiosk, items }) => items.find((item) => item.event === event)?.tickets.map(() => kiosk) ?? []);
+  return { n: holders.length, kiosks: [...new Set(holders)] };
+}

@@ -11,12 +11,14 @@ interface EventTileProps {
   readonly timeZone: string;
   /** The count is that of this kiosk's reserve. */
   readonly alone: boolean;
+  /** A warning about tickets at kiosks that are cut off. */
+  readonly away: string | null;
   readonly selected: boolean;
   readonly onSelect: () => void;
 }
 
 /** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
-export function EventTile({ event, timeZone, alone, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, timeZone, alone, away, selected, onSelect }: EventTileProps) {
   const stock = stockOf(event);
   const phase = phaseOf(event, siteTime());
   return (
@@ -33,6 +35,7 @@ export function EventTile({ event, timeZone, alone, selected, onSelect }: EventT
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
           {stockText(event, stock, alone)}
         </span>
+        {away !== null && <span className="event-away">{away}</span>}
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </span>
     </button>

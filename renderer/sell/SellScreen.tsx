@@ -10,6 +10,7 @@ import { VoidDialog } from '../common/VoidDialog';
 import { messages } from '../messages';
 import type { PrintProgress } from '../printing/printStage';
 import { DrawerDialog } from '../shift/DrawerDialog';
+import { awayInCart, awayOnTile } from './awayText';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { type Cart, totalOf } from './cart';
@@ -136,6 +137,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             event={other}
             timeZone={view.site.timeZone}
             alone={isAlone(view)}
+            away={awayOnTile(view, other)}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />
@@ -204,6 +206,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
           currency={currency}
           total={total}
           obstacle={obstacle}
+          away={awayInCart(view, cart, events)}
           onSell={sell}
           onShift={() => setOpening(true)}
         />
@@ -214,6 +217,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <ChargeDialog
           amount={totalOf(charging.cart) - cashPart(charging.tender, totalOf(charging.cart))}
           currency={currency}
+          away={awayInCart(view, charging.cart, events)}
           onApproved={() => sellNow(charging)}
           onClose={() => setCharging(null)}
         />

@@ -19,6 +19,8 @@ interface TillProps {
   /** Cents. */
   readonly total: number;
   readonly obstacle: Obstacle | null;
+  /** A warning about tickets at kiosks that are cut off. */
+  readonly away: string | null;
   readonly onSell: () => void;
   readonly onShift: () => void;
 }
@@ -30,6 +32,7 @@ export function Till({
   currency,
   total,
   obstacle,
+  away,
   onSell,
   onShift,
 }: TillProps) {
@@ -39,7 +42,8 @@ export function Till({
   const change = changeDue(tender, due);
   const rounded = tender.kind === 'cash' && due !== total;
   const today = repriced(cart, events);
-  const short = obstacle === null ? shortOf(cart, events) : null;
+  const short = shortOf(cart, events);
+  const warning = obstacle === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
   return (
     <section className="till" aria-label={messages.sell.title}>
       <p className="till-total" data-long={amount.length > AMOUNT_LETTERS}>
@@ -76,10 +80,10 @@ export function Till({
           </button>
         )}
         <p className="why" id="sell-why">
-          {short !== null && <TriangleAlert aria-hidden="true" />}
+          {warning !== null && <TriangleAlert aria-hidden="true" />}
           {obstacle !== null && messages.sell.obstacles[obstacle]}
-          {short !== null && messages.sell.onlyLeft(short.remaining)}
-          {obstacle === null && short === null && (change !== null || rounded) && (
+          {warning}
+          {obstacle === null && warning === null && (change !== null || rounded) && (
             <span className="till-change">
               {change === null ? messages.payment.inCash(money(due, currency)) : messages.payment.change(money(change, currency))}
             </span>
