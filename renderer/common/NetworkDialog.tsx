@@ -5,7 +5,7 @@ import { Dialog } from './Dialog';
 export function NetworkDialog({ title, onClose }: { title: string; onClose: () => void }) {
   return (
     <Dialog title={title} onClose={onClose}>
-      <p className="dialog-warning">{messages.reserve.waits}</p>
+      <p className="dialog-warning">{messages.reserve.notNow}</p>
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>
           {messages.open.close}

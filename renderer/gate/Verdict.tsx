@@ -96,7 +96,8 @@ export function AnswerVerdict({ answer, view }: { readonly answer: Answer; reado
     );
   const fault = refusalFault(answer);
   const told = answer.first ?? answer.undone;
-  if (told === undefined) return <Verdict tone={tone} title={title} text={<FaultText fault={fault} />} />;
+  const hint = answer.op === 'admit' && answer.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
+  if (told === undefined) return <Verdict tone={tone} title={title} text={<FaultText fault={fault} />} {...hint} />;
   const { at, kiosk, clerk } = told;
   const name = view.desk.clerks.find(({ id }) => id === clerk)?.name ?? clerk;
   const say = answer.first === undefined ? messages.gate.undone : messages.gate.first;
