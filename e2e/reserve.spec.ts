@@ -105,6 +105,11 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     cable.mend();
     await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
     await expect(result(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
+    await (await look(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
+    await page.reload();
+    await go(page, 'Shift');
+    await expect(page.getByTestId('shift-report')).toBeVisible();
+    await expect(page.getByTestId('reported')).toHaveCount(0);
     const cash = FLOAT + here.reduce((sum, { total }) => sum + total, 0);
     expect((await closeShift(page, cash)).sums).toMatchObject({ 'Expected in the drawer': dollars(cash), Difference: dollars(0) });
     const numbers = [...here, ...there].flatMap((sale) => sale.tickets);

@@ -1,11 +1,29 @@
 import { expect, it } from 'vitest';
-import { notesText } from './notices';
+import type { PrintJobView } from '../../shared/printing';
+import type { KioskView } from '../../shared/service';
+import { notesText, unprintableNotices } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
   expect(notesText(sales.map((sale) => ({ kind: 'price_changed', sale })))).toBe(
-    'The price has changed meanwhile; sale 4.1001 keeps the price that was paid (likewise 2 more sales).',
+    'The price has changed meanwhile; sale 4.1001 keeps the price that was paid. The same goes for 2 more sales.',
   );
   const text = notesText(sales.map((sale) => ({ kind: 'request_cancelled', sale })));
   for (const sale of sales) expect(text).toContain(sale);
+});
+
+it('puts the most important note first, and tells of a replaced sale only if there is nothing else', () => {
+  const replaced = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
+  const text = notesText([replaced, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
+  expect([...new Set(text.match(/4\.100\d/g))]).toEqual(['4.1003', '4.1002']);
+  expect(notesText([replaced])).toContain('4.1001');
+});
+
+it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {
+  const view = (alone: boolean) => ({ connection: 'cut_off', reserve: { alone } }) as KioskView;
+  const job = (sale: string, reason: PrintJobView['reason']) => ({ sale, reason }) as PrintJobView;
+  const jobs = [job('5.1', 'no_majority'), job('5.1', 'no_majority'), job('6.1', 'no_majority'), job('4.1001', null)];
+  expect(unprintableNotices(view(true), jobs)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
+  expect(unprintableNotices(view(true), jobs.slice(3))).toEqual([]);
+  expect(unprintableNotices(view(false), jobs)).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { saidOfNote } from '../../shared/reserveWords';
 import type { KioskView } from '../../shared/service';
 import { isAlone, leftHere } from '../common/alone';
 import { dayText, sentence } from '../common/format';
+import { worthTelling } from '../common/notes';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -94,13 +95,13 @@ export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[
 /** The notes of a report as sentences. Those with one cause, such as a new price, share a sentence. */
 export function notesText(notes: readonly Note[]): string {
   const groups = new Map<string, Note[]>();
-  for (const note of notes) {
+  for (const note of worthTelling(notes)) {
     const cause = JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null });
     groups.set(cause, [...(groups.get(cause) ?? []), note]);
   }
   const sentences = [...groups.values()].map(([first, ...more]) => {
     const text = sentence(messages.said(saidOfNote(first!)));
-    return more.length === 0 ? `${text}.` : `${text} (${messages.reserve.likewise(more.length)}).`;
+    return more.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(more.length)}`;
   });
   return sentences.join(' ');
 }

@@ -2,6 +2,7 @@ import { Layers, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/answers';
 import { logTime } from '../common/format';
+import { isAlarm } from '../common/notes';
 import { messages } from '../messages';
 import { COMMAND_TEXTS, eventName, type SiteTerms } from './commandText';
 
@@ -118,7 +119,9 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
       {result.reason === 'lent' ? (
         <span className="quiet">{messages.log.lent}</span>
       ) : (
-        <span className={result.ok ? 'log-good' : 'log-bad'}>{result.ok ? done(command, terms) : messages.log.refused(result.reason)}</span>
+        <span className={result.ok && !result.notes?.some(isAlarm) ? 'log-good' : 'log-bad'}>
+          {result.ok ? done(command, terms) : messages.log.refused(result.reason)}
+        </span>
       )}
     </span>
   );

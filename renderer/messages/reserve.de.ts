@@ -24,7 +24,7 @@ export const reserveDe: Texts<typeof reserveEn> = {
   unprintableText:
     'Vor dem Ausfall verkaufte Tickets werden gedruckt, sobald das Netzwerk wieder da ist. Ein anderer Kiosk kann sie sofort drucken.',
   reported: (n) => `${sales(n)} gemeldet`,
-  likewise: (n) => `ebenso ${n} ${n === 1 ? 'weiterer Verkauf' : 'weitere Verkäufe'}`,
+  likewise: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
   alarm: 'Schichtleitung informieren',
   unreported: 'Noch nicht gemeldet',
   atGate: 'An einem getrennten Kiosk verkauft und noch nicht gemeldet. Kategorie auf dem Ticket prüfen.',

@@ -21,7 +21,7 @@ export const reserveEn = {
   unprintable: (n: number) => `${sales(n)} can’t be printed here now`,
   unprintableText: 'Tickets that were sold before the network failed are printed when it is back. Another kiosk can print them now.',
   reported: (n: number) => `${sales(n)} reported`,
-  likewise: (n: number) => `likewise ${n} more ${n === 1 ? 'sale' : 'sales'}`,
+  likewise: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
   alarm: 'Tell a manager',
   unreported: 'Not yet reported',
   atGate: 'Sold at a kiosk that was cut off, and not yet reported. Check the category on the ticket.',
