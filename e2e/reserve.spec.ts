@@ -83,6 +83,9 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await rush(sellAndPrint(page, tickets(4)));
     await expect(result(page)).toContainText(/saved here, not yet reported.*Printed/);
     await expect(page.locator('.event')).toContainText('6 left here');
+    await go(page, 'Shift');
+    await expect(page.getByTestId('shift-report')).toContainText(`${dollars(6 * MATCH.prices.Adult)} more in cash`);
+    await go(page, 'Sell');
     await rush(fillCart(page, tickets(3)).then(() => touchSell(page)));
   });
 

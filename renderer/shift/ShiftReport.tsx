@@ -4,6 +4,7 @@ import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/shift
 import { mightBeAlone } from '../common/alone';
 import { logTime, money } from '../common/format';
 import { messages } from '../messages';
+import { useUnreportedCash } from './useUnreportedCash';
 
 interface ShiftReportProps {
   readonly shift: ShiftView;
@@ -74,10 +75,18 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
 }
 
 /** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
-function Unreported({ shift: { kiosk }, view }: ShiftReportProps) {
+function Unreported({ shift: { kiosk, shift }, view }: ShiftReportProps) {
+  const cash = useUnreportedCash(view, shift);
   if (kiosk !== view.kiosk.id) return mightBeAlone(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
   const sales = view.reserve?.unreported.length ?? 0;
-  return sales > 0 && <p className="dialog-warning">{messages.reserve.notInReport(sales)}</p>;
+  const more = cash ? messages.reserve.cashNotInReport(money(cash, view.site.currency)) : '';
+  return (
+    sales > 0 && (
+      <p className="dialog-warning">
+        {messages.reserve.notInReport(sales)} {more}
+      </p>
+    )
+  );
 }
 
 /** Sales that were cancelled or reported after the shift was closed. A closed report never changes, so they are listed separately. */
@@ -90,7 +99,7 @@ function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: S
         {cash(sign * since[kind].cents || 0)}
       </Sum>
     ));
-  const more = (reported?.cash.cents ?? 0) - (cancelled?.cash.cents ?? 0);
+  const more = cashSince(closed);
   return (
     <>
       {cancelled && rows(cancelled, messages.shift.cancelledSince, -1)}
@@ -109,6 +118,11 @@ function ChangesSince({ shift: { expected, closed }, cash }: { readonly shift: S
       )}
     </>
   );
+}
+
+/** The cents that later reports and cancellations add to what a closed shift expected. */
+export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
+  return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 
 /** The clerk and the time of opening. */

@@ -12,7 +12,7 @@ import { siteTime } from '../common/siteTime';
 import { messages } from '../messages';
 import { CountDialog } from './CountDialog';
 import { DrawerDialog, type Step } from './DrawerDialog';
-import { ShiftReport } from './ShiftReport';
+import { cashSince, ShiftReport } from './ShiftReport';
 
 /** Number of earlier shifts in the list. */
 const LISTED = 50;
@@ -119,8 +119,10 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     </span>
                     {shift.closed !== null && (
                       <span className="row-amount">
-                        {money(shift.closed.difference, site.currency)}
-                        <span className="quiet">{messages.shift.difference}</span>
+                        {money(shift.closed.difference - cashSince(shift.closed), site.currency)}
+                        <span className="quiet">
+                          {cashSince(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}
+                        </span>
                       </span>
                     )}
                   </button>
