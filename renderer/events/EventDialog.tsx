@@ -169,7 +169,11 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
             value={form.keep}
             onChange={(typed) => set({ keep: typed.target.value })}
           />
-          <span>{messages.reserve.keep.after}</span>
+          <span>
+            {messages.reserve.keep.after}
+            <br />
+            <span className="hint">{messages.reserve.keep.hint}</span>
+          </span>
         </label>
         {event !== null && event.cancelled !== true && (
           <button type="button" className="button event-cancel" onClick={() => onCancel(event)}>

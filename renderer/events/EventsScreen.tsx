@@ -159,6 +159,7 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
         value={event.sold}
         aria-label={messages.events.sold(number(event.sold), number(event.capacity))}
       />
+      {event.keep ? <p className="hint">{messages.reserve.kept(event.keep)}</p> : null}
       <ul className="event-card-prices">
         {event.categories.map(({ id, name, price }) => (
           <li key={id} className="chip">

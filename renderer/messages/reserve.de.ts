@@ -36,7 +36,12 @@ export const reserveDe: Texts<typeof reserveEn> = {
   expectedWith: 'Sollbestand mit Nachträgen',
   differenceWith: 'Differenz mit Nachträgen',
   corrected: 'Berichtigte Differenz',
-  keep: { before: 'Vorrat von', after: 'an jedem Kiosk, falls das Netzwerk ausfällt' },
+  keep: {
+    before: 'Vorrat von',
+    after: 'Tickets an jedem Kiosk, falls das Netzwerk ausfällt',
+    hint: 'Die Vorräte schrumpfen, wenn nur noch wenige übrig sind.',
+  },
+  kept: (n) => `Vorrat: bis zu ${n} je Kiosk`,
   title: 'Vorräte',
   holds: (kiosk, n) => `Kiosk ${kiosk} hat ${n} ${n === 1 ? 'Ticket' : 'Tickets'}`,
   since: (id, time) => `Vorrat ${id} · seit ${time}`,
