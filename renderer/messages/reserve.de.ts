@@ -47,4 +47,6 @@ export const reserveDe: Texts<typeof reserveEn> = {
   since: (id, time) => `Vorrat ${id} · seit ${time}`,
   states: { lost: 'Verloren', written_off: 'Abgeschrieben', stolen: 'Gestohlen' },
   maybeSold: 'Vielleicht teils verkauft',
+  lostText: (id) =>
+    `Der Befehl write-off ${id} in der Konsole gibt diese Tickets frei. Lesen Sie zuerst „A kiosk is lost with its reserve“ im Betriebshandbuch.`,
 };
