@@ -7,9 +7,9 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run nightly [-- --minutes 30]
 
-Long versions of the tests and the benches, one after another. They take about 75 minutes, of which 30 are simulation:
+Long versions of the tests and the benches, one after another. They take about 110 minutes, of which 60 are simulation:
 
-  simulation  random seeds for this many minutes
+  simulation  random seeds for this many minutes, then as long with reserves
   nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
@@ -21,6 +21,7 @@ Long versions of the tests and the benches, one after another. They take about 7
 function partsOf(minutes) {
   return [
     ['simulation', 'simulate', '--minutes', minutes],
+    ['simulation with reserves', 'simulate', '--reserves', '--minutes', minutes],
     ['nemesis', 'nemesis', '--runs', '20', '--seconds', '20'],
     ['cuts of three', 'nemesis', '--cuts', '3'],
     ['cuts of five', 'nemesis', '--cuts', '5'],
