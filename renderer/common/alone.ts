@@ -29,7 +29,7 @@ export function leftHere(view: View): number {
 export function mightBeAlone(view: KioskView, kiosk: number): boolean {
   if (kiosk === view.kiosk.id) return isAlone(view);
   const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
-  return holds && !view.kiosks.some(({ id, linked }) => id === kiosk && linked);
+  return holds && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
 }
 
 /** Tickets that count as left, but that this connected kiosk may not get back from their reserves. */
