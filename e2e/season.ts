@@ -5,6 +5,7 @@ import { Store } from '../main/storage';
 import { Tickets } from '../main/tickets';
 import type { AppliedEntry } from '../shared/appliedEntry';
 import type { KioskId } from '../shared/ballot';
+import { COMMANDS_VERSION } from '../shared/constants';
 import { localityOf } from '../shared/site';
 import type { Founding, Value } from '../shared/values';
 import type { Cluster } from './cluster';
@@ -33,6 +34,7 @@ export async function writeSeason(cluster: Cluster, kiosk: KioskId, slots: numbe
       locality: localityOf(site.value),
       members: [{ kiosk, incarnation: store.incarnation, ...address }],
       events,
+      version: COMMANDS_VERSION,
     };
     const founded = { round: 0, priority: 0, kiosk, incarnation: store.incarnation };
     const ballot = { ...founded, round: 1, priority: self.priority };
