@@ -84,7 +84,7 @@ export async function keptData(folder: string, version = RELEASES[0]!): Promise<
 /** Otherwise the data would be refused: as a copy, or because an earlier test has sold with them. */
 async function mark(file: string, owner: { readonly incarnation: string }): Promise<void> {
   await writeDurably(file, (made) => JSON.stringify({ ...owner, made }));
-  await rm(path.join(witnessFolder(), owner.incarnation), { force: true });
+  for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(witnessFolder(), name), { force: true });
 }
 
 /** The site of the last release. Its certificates are new, since the old ones would have expired. */
