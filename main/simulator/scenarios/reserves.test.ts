@@ -180,6 +180,27 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     expect(sell(site, 2, 6).remaining).toBe(0);
   });
 
+  it('let both kiosks of a minority sell while they still reach each other', () => {
+    const site = opened(seed, { founders: 5, keep: 10 });
+    becomes(site, () => reserves(site).open.length === 5 && site.converged());
+    site.split([1, 2], [3, 4, 5]);
+    expect([1, 2, 3].map((id) => sell(site, id, 10).unreported)).toEqual([true, true, undefined]);
+    for (const id of [1, 2]) reconnect(site, id);
+    expect(site.sold(5)).toBe(30);
+  });
+
+  it('stay open on a link that comes back for a second at a time', () => {
+    const site = lent(seed);
+    for (let left = 9; left >= 5; left -= 1) {
+      cutOff(site, 3);
+      expect(sell(site, 3)).toMatchObject({ unreported: true, remaining: left });
+      site.heal();
+      site.run(1_000);
+    }
+    reconnect(site, 3);
+    expect(site.sold(1)).toBe(5);
+  });
+
   it('shrink with the pool', () => {
     const site = lent(seed);
     sell(site, 1, 65);
