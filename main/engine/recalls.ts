@@ -9,7 +9,7 @@ import type { ReserveParts } from './reserveParts';
 
 /** A command waits this long for the reserve of a kiosk that is not reached. */
 const RECALL_MS = 1_000;
-/** And this long for that of a kiosk that is reached: its disk may hang. */
+/** The longest wait for a kiosk that is reached but does not settle, for example because its disk hangs. */
 const PATIENCE_MS = 10_000;
 
 interface Recall {

@@ -157,7 +157,7 @@ export class Seller {
     return (sale === null ? !this.parts.replica.selling : sale.requestId !== made.requestId) ? made.sale : null;
   }
 
-  /** An unreported sale without which the log would answer this command wrongly; null for none. */
+  /** The unreported sale that this command depends on; null for none. */
   private unreportedIn(command: Command): ReserveSale | null {
     const { ledger } = this;
     switch (command.op) {

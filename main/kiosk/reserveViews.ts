@@ -6,7 +6,7 @@ import type { SaleView } from '../../shared/service';
 import type { Identity } from '../paxos';
 import { numbersOfReserve, type Tickets } from '../tickets';
 
-/** An alarm ends when its remedy is carried out, or after this time. A ticket sold twice stays one at least until its event is over. */
+/** An alarm ends when its remedy is carried out, or after this time. For a ticket sold twice, the event must also be over. */
 const ALARM_MS = 24 * 60 * 60 * 1_000;
 
 /** The reserves that have numbers, by kiosk. @param running this kiosk, and those that are linked with it */

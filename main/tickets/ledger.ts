@@ -19,13 +19,13 @@ import { type PaperTable, type Sale, saleResult, saleView } from './sales';
 type Page = Extract<LedgerRecord, { t: 'page' }>;
 
 /**
- * What one kiosk has done with its reserves: it stands in for the log until the sales are reported. It is no part of the replicated
+ * What one kiosk has done with its reserves: it stands in for the log until the sales are reported. It is not part of the replicated
  * state. The caller makes each record durable before anybody hears of it.
  */
 export class Ledger {
   /** Number of records. */
   length = 0;
-  /** It has begun, and not ended. */
+  /** True between a `begun` record and the next `ended`. */
   inUse = false;
   /** By name, with their newest marks. */
   private readonly sales = new Map<string, ReserveSale>();
@@ -163,7 +163,7 @@ export class Ledger {
     this.used.set(reserve, used);
   }
 
-  /** As if the table of sales had it. Null while the log here is too old to know its events and categories. */
+  /** Converts it to a `Sale`. Null while the log here is too old to know its events and categories. */
   private asSale(made: ReserveSale): Sale | null {
     const items = made.items.flatMap(({ event, category, price, tickets }) => {
       const pool = this.state().programme.get(event);

@@ -77,7 +77,7 @@ export class Reserves {
     return this.borrower(kiosk)?.newest ?? null;
   }
 
-  /** Whether a `lend` is no late copy: the kiosk's newest reserve is the one that it names, and is no longer its own. */
+  /** Whether a `lend` is current: it names the kiosk's newest reserve, and this incarnation holds none. */
   isNext({ kiosk, incarnation, after }: { kiosk: KioskId; incarnation: string; after: string | null }): boolean {
     return after === this.newestOf(kiosk) && this.heldBy(incarnation) === undefined;
   }

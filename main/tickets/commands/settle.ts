@@ -106,7 +106,7 @@ function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot,
 }
 
 /**
- * Makes a number a sold one. It is in its reserve, unless that was written off or lost in a recovery.
+ * Marks a number as sold. It is in its reserve, unless that was written off or lost in a recovery.
  * @returns another sale that has the number, or null
  */
 function claimNumber(state: State, pool: Pool, number: number): Sale | null {
