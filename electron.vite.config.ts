@@ -70,7 +70,7 @@ export default defineConfig({
       // A sandboxed preload script must be one CommonJS file.
       externalizeDeps: false,
       rolldownOptions: {
-        input: { index: entry('preload/index.ts'), assistant: entry('preload/assistant.ts') },
+        input: { index: entry('preload/index.ts') },
         output: { format: 'cjs', entryFileNames: '[name].cjs' },
       },
     },

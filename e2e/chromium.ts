@@ -2,21 +2,20 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Browser, chromium, type ElectronApplication, expect, type LaunchOptions, type Page, test } from '@playwright/test';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, pageFile } from '../main/window/pages';
+import type { Bridge } from '../shared/ipc';
 
 const FOLDER = path.resolve(import.meta.dirname, '../out/renderer');
 /** Chromium can't load app://kiosk, so the page has this address there. */
 const ORIGIN = 'https://kiosk';
 
-type BridgeName = 'kiosk' | 'assistant';
-type Listener = (value: unknown) => void;
+type Listener = Parameters<Bridge['onUpdate']>[0];
 /** Globals that this file adds to both pages. */
-interface Globals extends Partial<Record<BridgeName, Record<string, (argument: never) => unknown>>> {
-  /** In Chromium's page: calls a function of the bridge in Electron's page. */
-  call(name: string, argument: unknown): Promise<unknown>;
-  /** In Chromium's page: receives an event from the bridge. */
-  hear(event: string, value: unknown): void;
-  /** In Electron's page: passes on an event. */
-  tell(event: string, value: unknown): void;
+interface Globals {
+  kiosk: Bridge;
+  /** In Chromium's page: calls the bridge in Electron's page. */
+  call: Bridge['call'];
+  /** In Electron's page: passes an update on. In Chromium's page: receives it. */
+  update: Listener;
 }
 
 let browser: Promise<Browser> | undefined;
@@ -54,50 +53,28 @@ async function showInChromium(electron: Page, options: LaunchOptions): Promise<P
     const headers = { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' };
     await route.fulfill({ body: await readFile(found.file), contentType: found.type, headers });
   });
-  await connect(electron, page, address === PAGE_URL ? 'kiosk' : 'assistant');
+  await connect(electron, page);
   await page.goto(address.replace('app://kiosk', ORIGIN));
   return page;
 }
 
 /** Gives the page the same bridge as in Electron. */
-async function connect(electron: Page, page: Page, bridge: BridgeName): Promise<void> {
-  const names = await electron.evaluate((from) => Object.keys((globalThis as unknown as Globals)[from]!), bridge);
-  const isEvent = (name: string) => name.startsWith('on');
-  await page.exposeFunction('call', (name: string, argument: unknown) =>
-    electron.evaluate(([from, called, given]) => (globalThis as unknown as Globals)[from]![called]!(given as never), [
-      bridge,
-      name,
-      argument,
-    ] as const),
+async function connect(electron: Page, page: Page): Promise<void> {
+  await page.exposeFunction('call', (...given: Parameters<Bridge['call']>) =>
+    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument), given),
   );
-  await page.addInitScript(
-    ([as, calls, events]) => {
-      const globals = globalThis as unknown as Globals;
-      const listeners = new Map(events.map((event) => [event, new Set<Listener>()]));
-      globals.hear = (event, value) => {
-        // As in Electron, an exception in a listener belongs to the page.
-        for (const listener of listeners.get(event)!) queueMicrotask(() => listener(value));
-      };
-      const listen = (event: string) => (listener: Listener) => {
-        listeners.get(event)!.add(listener);
-        return () => listeners.get(event)!.delete(listener);
-      };
-      globals[as] = Object.fromEntries([
-        ...calls.map((name) => [name, (argument: unknown) => globals.call(name, argument)]),
-        ...events.map((event) => [event, listen(event)]),
-      ]);
-    },
-    [bridge, names.filter((name) => !isEvent(name)), names.filter(isEvent)] as const,
+  await page.addInitScript(() => {
+    const globals = globalThis as unknown as Globals;
+    const listeners: Listener[] = [];
+    globals.update = (...given) => {
+      // As in Electron, an exception in a listener belongs to the page.
+      for (const listener of listeners) queueMicrotask(() => listener(...given));
+    };
+    globals.kiosk = { call: (...given) => globals.call(...given), onUpdate: (listener) => void listeners.push(listener) };
+  });
+  // As in Electron, it gets no updates while it is loading.
+  await electron.exposeFunction('update', (...given: Parameters<Listener>) =>
+    page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), given).catch(() => undefined),
   );
-  // As in Electron, it gets no events while it is loading.
-  await electron.exposeFunction('tell', (event: string, value: unknown) =>
-    page.evaluate(([name, told]) => (globalThis as unknown as Globals).hear(name, told), [event, value] as const).catch(() => undefined),
-  );
-  await electron.evaluate(
-    ([from, events]) => {
-      const globals = globalThis as unknown as Globals;
-      for (const event of events) globals[from]![event]!(((value: unknown) => globals.tell(event, value)) as never);
-    },
-    [bridge, names.filter(isEvent)] as const,
-  );
+  await electron.evaluate(() => window.kiosk.onUpdate((...given) => void (globalThis as unknown as Globals).update(...given)));
 }

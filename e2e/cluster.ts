@@ -6,8 +6,12 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
+import { findEndpoint } from '../main/client/address';
+import { Connection } from '../main/client/connection';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
 import { seasonFile } from '../scripts/start/season.mjs';
+import type { Answer } from '../shared/answers';
+import type { Request } from '../shared/requests';
 import { pageOf } from './chromium';
 import { launch } from './launch';
 
@@ -44,7 +48,7 @@ export interface KioskWindow {
 /** A site of kiosks with windows. It has its own folder and ports, and is deleted after the test. */
 export class Cluster {
   private readonly windows = new Map<number, KioskWindow>();
-  private readonly headless: ChildProcess[] = [];
+  readonly headless: ChildProcess[] = [];
 
   private constructor(
     readonly folder: string,
@@ -168,9 +172,35 @@ export class Cluster {
     await remove(this.dataFolder(id));
   }
 
+  /** Makes a request as the operator, as the command-line client does. */
+  async ask(id: number, request: Request): Promise<Answer> {
+    const connection = await Connection.open(await findEndpoint(this.dataFolder(id)));
+    return connection.execute(request).finally(() => connection.close());
+  }
+
   /** Pauses or continues a kiosk's process. */
   signal(id: number, signal: 'SIGSTOP' | 'SIGCONT'): void {
     this.kiosk(id).app.process().kill(signal);
+  }
+
+  /**
+   * Pauses these processes when a kiosk has saved its next action and is about to send it. If they were paused earlier, the kiosk might
+   * notice in time and refuse the action.
+   */
+  async stallAtNextAction(id: number, others: readonly ChildProcess[]): Promise<void> {
+    await this.kiosk(id).app.evaluate(
+      (_electron, pids) => {
+        const { promises } = process.getBuiltinModule('node:fs');
+        const { rename, readFile } = promises;
+        promises.rename = async (from, to) => {
+          await rename(from, to);
+          if (!String(to).endsWith('actions.json') || (await readFile(to, 'utf8')) === '[]') return;
+          promises.rename = rename;
+          for (const pid of pids) process.kill(pid, 'SIGSTOP');
+        };
+      },
+      others.map(({ pid }) => pid!),
+    );
   }
 
   /** The leader, as another kiosk's screen shows it. */

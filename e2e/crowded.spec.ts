@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { test as base, type Page } from '@playwright/test';
+import { saveSettings } from './api';
 import { BY_HAND, openAlone, resize } from './clerk';
 import { Cluster, expect, result, SEASON } from './cluster';
 import { tidy } from './looks';
@@ -65,9 +66,7 @@ function sticking(page: Page): Promise<string[]> {
 
 test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ one }, info) => {
   const { app, page } = await openAlone(one);
-  await page.evaluate(() =>
-    window.kiosk.setSettings({ language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false, sound: true, gate: null }),
-  );
+  await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();
   await resize(app, page, 1024, 600);
   const tab = (name: 'Programm' | 'Kasse') => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();

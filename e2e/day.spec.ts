@@ -196,7 +196,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await day.crash(3);
     const open = await look(page(3));
     // Alone, the kiosk can't confirm any of its recent sales.
-    const row = open.getByTestId('asked-sale').filter({ hasText: '3 × match, Adult' });
+    const row = open.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
     await expect(row).toHaveAttribute('data-state', 'checking');
     const again = row.getByRole('button', { name: 'Send again' });
     await again.click();

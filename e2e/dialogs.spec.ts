@@ -1,6 +1,7 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { call } from './api';
 import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './clerk';
 import { expect, SEASON, sell, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
@@ -155,7 +156,13 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await go(page, 'Log');
   // Both requests at once, from Electron's own page, share a log entry.
   const own = await app.firstWindow();
-  await own.evaluate(() => Promise.all(Array.from({ length: 8 }, () => window.kiosk.execute({ op: 'buy', items: [{ n: 1 }] }))));
+  await own.evaluate(() =>
+    Promise.all(
+      [...'abcdefgh'].map((id) =>
+        window.kiosk.call('execute', { op: 'buy', id, items: [{ n: 1 }] }).then(() => window.kiosk.call('acknowledge', id)),
+      ),
+    ),
+  );
   await page
     .getByRole('button', { name: /^All \d+ commands in slot/ })
     .first()
@@ -200,12 +207,8 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
 /** The gate's results, each in its colour. */
 async function gate(page: Page, look: (name: string) => Promise<void>): Promise<void> {
   await go(page, 'Gate');
-  const { code, event } = await page.evaluate(async () => {
-    const found = await window.kiosk.search({ limit: 1 });
-    const sale = found.ok ? found.value.sales[0]! : null;
-    const documents = await window.kiosk.tickets(sale?.sale ?? '');
-    return { code: documents.ok ? documents.value[0]!.code : '', event: sale?.items[0]?.event ?? '' };
-  });
+  const { sales } = await call(page, 'search', { limit: 1 });
+  const { code, event } = (await call(page, 'tickets', sales[0]!.sale))[0]!;
   const events = page.getByLabel('Entry for');
   const other = (await events.locator('option').evaluateAll((all) => all.map((one) => (one as HTMLOptionElement).value))).find(
     (id) => id !== '' && id !== event,

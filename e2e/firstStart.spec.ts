@@ -9,6 +9,7 @@ import { zoomFor } from '../main/window/layout';
 import { UNIT, unitText } from '../main/window/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
 import { said } from '../shared/said';
+import { call } from './api';
 import { createManager } from './boxOffice';
 import { pageOf } from './chromium';
 import { Cluster, expect, onlyInElectron, START_MS, sell, unpackedProgram } from './cluster';
@@ -124,11 +125,11 @@ test('the assistant sets up a machine by file, code and options; the next start 
     async ({ BrowserWindow }, preload) => {
       const stranger = new BrowserWindow({ show: false, webPreferences: { preload, sandbox: true } });
       await stranger.loadURL('app://kiosk/assistant.html');
-      const answer: unknown = await stranger.webContents.executeJavaScript('window.assistant.state()');
+      const answer: unknown = await stranger.webContents.executeJavaScript("window.kiosk.call('state')");
       stranger.destroy();
       return answer;
     },
-    path.join(ROOT, 'out/preload/assistant.cjs'),
+    path.join(ROOT, 'out/preload/index.cjs'),
   );
   expect(foreign).toEqual({ ok: false, error: said('foreign_page') });
   await tidy(page, 'file');
@@ -299,7 +300,7 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
     window.close();
     window.minimize();
   });
-  await page.evaluate(() => window.kiosk.view());
+  await call(page, 'view');
   expect(await state()).toEqual(locked);
   // The site has no clerks yet, so closing needs no PIN.
   const leave = page.getByRole('button', { name: 'Exit', exact: true }).first();
@@ -322,7 +323,7 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await expect(dialog).toBeHidden();
   expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   // From a locked screen, by keyboard.
-  await page.evaluate(() => window.kiosk.lock());
+  await call(page, 'lock');
   await expect(page.getByRole('heading', { name: 'Locked' })).toBeVisible();
   expect(Math.round((await leave.boundingBox())!.height)).toBeGreaterThanOrEqual(56);
   await tidy(page, 'leave-locked');

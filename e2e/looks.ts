@@ -57,10 +57,11 @@ async function wear(page: Page, theme: string): Promise<void> {
   }, theme);
 }
 
-/** Checks that nothing is cut off, and that touch targets are large enough and far enough apart. */
+/** Checks that nothing is cut off, that no texts touch, and that touch targets are large enough and far enough apart. */
 export async function tidy(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
   expect.soft(await page.evaluate(crowded, { target: TARGET, apart: APART }), name).toEqual([]);
+  expect.soft(await page.evaluate(touchingTexts), name).toEqual([]);
 }
 
 async function expectNone(page: Page, name: string, rules: (axe: AxeBuilder) => AxeBuilder): Promise<void> {
@@ -112,4 +113,32 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button'))) wrong.push(`"${part.textContent}" is cut off`);
   }
   return wrong;
+}
+
+/** Finds texts of neighbouring boxes that share a line with less than a space between them. Runs in the page. */
+function touchingTexts(): string[] {
+  const SPACE_PX = 3;
+  const lines = (element: Element): DOMRect[] => {
+    if (!element.checkVisibility() || element.matches('.unseen, svg') || getComputedStyle(element).overflowX !== 'visible') return [];
+    return [...element.childNodes].flatMap((node) => {
+      if (node instanceof Element) return lines(node);
+      const range = document.createRange();
+      range.selectNode(node);
+      return node.textContent?.trim() ? [...range.getClientRects()] : [];
+    });
+  };
+  const touch = (a: DOMRect, b: DOMRect) =>
+    Math.max(a.left, b.left) - Math.min(a.right, b.right) < SPACE_PX &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) * 0.6;
+  const isBox = (element: Element) => {
+    const { display, position } = getComputedStyle(element);
+    return display !== 'inline' && (position === 'static' || position === 'relative');
+  };
+  const root = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;
+  return [...root.querySelectorAll('* + *')].flatMap((right) => {
+    const left = right.previousElementSibling!;
+    if (!isBox(left) || !isBox(right)) return [];
+    const others = lines(right);
+    return lines(left).some((a) => others.some((b) => touch(a, b))) ? [`"${left.textContent}" touches "${right.textContent}"`] : [];
+  });
 }

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { execute } from './api';
 import { createManager, go, openAlone, openShift, resize, typeAmount } from './clerk';
 import { expect, result, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
@@ -9,9 +10,7 @@ test.use({ site: ['--event', 'match=100:1000', '--currency', 'CHF'] });
 
 async function changePrice(page: Page, price: number): Promise<void> {
   const action = { kind: 'change' as const, event: 'match', prices: [{ category: 'adult', price }] };
-  expect(await page.evaluate((asked) => window.kiosk.execute({ op: 'event', action: asked }), action)).toMatchObject({
-    value: { ok: true },
-  });
+  expect(await execute(page, { op: 'event', action })).toMatchObject({ ok: true });
 }
 
 test('a new price is confirmed by the clerk, and cash is rounded', async ({ one }, info) => {

@@ -4,6 +4,8 @@ import type { Locator, Page } from '@playwright/test';
 import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
+import type { Request } from '../shared/requests';
+import { call, execute, saveSettings } from './api';
 import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './clerk';
 import { expect, onlyInElectron, result, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
@@ -147,7 +149,7 @@ test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one 
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
-  await page.evaluate(() => window.kiosk.execute({ op: 'buy', items: [{ n: 2 }] }));
+  await execute(page, { op: 'buy', items: [{ n: 2 }] });
   await go(page, 'Reports');
   const pdf = await saved(page, 'PDF', /Saved as (.+\.pdf)$/);
   const words = await wordsOf(pdf);
@@ -157,10 +159,7 @@ test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one 
   // In dark or high-contrast colours the PDF is the same: those colours would not be visible on paper.
   const byDay = await coloursOf(pdf);
   for (const theme of ['dark', 'contrast'] as const) {
-    await page.evaluate(
-      (worn) => window.kiosk.setSettings({ language: 'en', theme: worn, lockMinutes: 5, printsAtOnce: false, sound: true, gate: null }),
-      theme,
-    );
+    await saveSettings(page, { theme });
     await page.reload();
     await go(page, 'Reports');
     await expect(page.getByTestId('report').locator('canvas')).toBeVisible();
@@ -175,18 +174,14 @@ test('a Z report never changes; later cancellations are listed below it', async 
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
-  const ask = (request: Parameters<typeof window.kiosk.execute>[0]) =>
-    page.evaluate(async (asked) => {
-      const answer = await window.kiosk.execute(asked);
-      return answer.ok && answer.value.ok;
-    }, request);
+  const ask = async (request: Request) => (await execute(page, request)).ok;
   expect(await ask({ op: 'buy', id: 'late', items: [{ n: 2 }] })).toBe(true);
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 10_000);
   const z = page.getByTestId('shift-report');
   await expect(z).toContainText('Difference-$24.00');
   await expect(z).not.toContainText('cancelled');
-  expect(await ask({ op: 'cancel', target: 'late' })).toBe(true);
+  expect(await one.ask(1, { op: 'cancel', target: 'late' })).toMatchObject({ ok: true });
   // One in the open report, one in the list.
   for (const looked of [false, true]) {
     if (looked) await page.getByRole('region', { name: 'Reports' }).getByRole('button', { name: 'Z report 1' }).click();
@@ -202,12 +197,12 @@ test('a Z report never changes; later cancellations are listed below it', async 
 });
 
 test('the screen is locked after a long sleep, and the cart is kept', async ({ one }) => {
-  const { app, page } = await openAlone(one);
+  const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
   await openShift(page, 10_000);
   await go(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
-  const wake = () => app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
+  const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
   const open = async () => {
     await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
@@ -228,18 +223,15 @@ test('the screen is locked after a long sleep, and the cart is kept', async ({ o
   await page.keyboard.press('Shift');
   await sleep(4.9);
   await wake();
-  await page.evaluate(() => window.kiosk.view());
+  await call(page, 'view');
   await expect(cart).toContainText('2 × Adult');
   await sleep(0.2);
   await expect(cart).toContainText('2 × Adult');
   await wake();
   await open();
-  // Without a notice of the system, the next touch or the next check of the page locks it.
+  // A touch that comes before the page's next check only locks it.
   await sleep(6);
   await page.keyboard.press('Shift');
-  await open();
-  await sleep(6);
-  await page.clock.runFor(1_000);
   await open();
 });
 
@@ -373,8 +365,8 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await page.locator('.sell-button').click();
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
   const sale = /Sale (\d+\.\d+)/.exec((await page.getByRole('dialog').textContent()) ?? '')![1]!;
-  const documents = await page.evaluate((id) => window.kiosk.tickets(id), sale);
-  const code = documents.ok ? documents.value[0]!.code : '';
+  const documents = await call(page, 'tickets', sale);
+  const code = documents[0]!.code;
   // Print has the focus. A scan presses it as little as any other button.
   await scanInGerman(page, code);
   await page.getByRole('button', { name: 'Later' }).click();

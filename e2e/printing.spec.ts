@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
+import { call, execute } from './api';
 import { go, openAlone } from './clerk';
 import { test as base, Cluster, expect, result, sell } from './cluster';
 import { readPages } from './paper';
@@ -44,29 +45,18 @@ async function paper(cups: PrivateCups): Promise<readonly string[]> {
 
 /** Waits until this many pages need an answer. */
 async function asking(page: Page, n: number): Promise<void> {
-  const failed = () =>
-    page.evaluate(async () => {
-      const queue = await window.kiosk.printQueue();
-      return queue.ok ? queue.value.jobs.filter(({ state }) => state === 'failed').length : -1;
-    });
+  const failed = async () => (await call(page, 'printQueue')).jobs.filter(({ state }) => state === 'failed').length;
   await expect.poll(failed, { timeout: SLOW_MS }).toBe(n);
 }
 
 /** What the log knows of a sale's tickets. */
-function known(page: Page, sale: string) {
-  return page.evaluate(async (id) => {
-    const found = await window.kiosk.sale(id);
-    if (!found.ok || found.value === null) return null;
-    return found.value.items.map(({ printed, confirmed }) => ({ printed, confirmed }));
-  }, sale);
+async function known(page: Page, sale: string) {
+  return (await call(page, 'sale', sale))?.items.map(({ printed, confirmed }) => ({ printed, confirmed }));
 }
 
 async function saleSold(page: Page): Promise<string> {
   await expect(result(page)).toHaveAttribute('data-state', 'sold');
-  const sale = await page.evaluate(async () => {
-    const view = await window.kiosk.search({ limit: 1 });
-    return view.ok ? view.value.sales[0]!.sale : '';
-  });
+  const { sale } = (await call(page, 'search', { limit: 1 })).sales[0]!;
   expect(sale).toMatch(/^\d+\.\d+$/);
   return sale;
 }
@@ -196,7 +186,7 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   const sale = await saleSold(page);
   await expect(printButton(page)).toBeEnabled();
   // As at another kiosk.
-  await page.evaluate((id) => window.kiosk.execute({ op: 'void', sale: id, tickets: [{ number: 1 }] }), sale);
+  await execute(page, { op: 'void', sale, tickets: [{ number: 1 }] });
   await printButton(page).click();
   await expect(dialog(page).getByTestId('print-job')).toHaveAttribute('data-stage', 'printed', { timeout: SLOW_MS });
   await expect(dialog(page)).toContainText('2 tickets · 1 refunded');

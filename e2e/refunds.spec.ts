@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import type { Request } from '../shared/requests';
+import { call, execute } from './api';
 import { createManager, go, openAlone, openShift, resize } from './clerk';
 import { expect, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
@@ -8,9 +10,8 @@ import { cleanInThemes, tidy } from './looks';
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
 /** Gives the kiosk a request and expects it to be carried out. */
-async function ask(page: Page, request: Parameters<typeof window.kiosk.execute>[0]): Promise<void> {
-  const answer = await page.evaluate((asked) => window.kiosk.execute(asked), request);
-  expect(answer).toMatchObject({ ok: true, value: { ok: true } });
+async function ask(page: Page, request: Request): Promise<void> {
+  expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
 test('single tickets are refunded, and a used one only by a manager', async ({ one }, info) => {
@@ -22,8 +23,8 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   const details = page.getByTestId('sale-details');
   await page.getByTestId('sales').getByRole('button').first().click();
   const sale = (await details.getAttribute('data-sale'))!;
-  const tickets = await page.evaluate((id) => window.kiosk.tickets(id), sale);
-  await ask(page, { op: 'admit', code: tickets.ok ? tickets.value[0]!.code : '' });
+  const tickets = await call(page, 'tickets', sale);
+  await ask(page, { op: 'admit', code: tickets[0]!.code });
   await expect(details).toContainText('No. 1 used');
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();

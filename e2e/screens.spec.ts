@@ -1,4 +1,7 @@
 import type { Page } from '@playwright/test';
+import type { BuyAnswer } from '../shared/commands/buy';
+import type { Request } from '../shared/requests';
+import { call, execute, saveSettings } from './api';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './clerk';
 import { expect, SEASON, sell, test } from './cluster';
 import { APART, cleanInThemes, SIZES, TARGET, tidy } from './looks';
@@ -24,7 +27,7 @@ const SCREENS: readonly ScreenName[] = [
 test.use({ site: SEASON });
 test.describe.configure({ timeout: 300_000 });
 
-/** A morning's sales, so that no screen is empty. Some are printed. */
+/** A busy evening: long amounts, a hold, a check-in, a partial refund and a pay-out. */
 async function busy(page: Page, printed: boolean): Promise<void> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
@@ -45,6 +48,16 @@ async function busy(page: Page, printed: boolean): Promise<void> {
     await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
     await dialog.getByRole('button', { name: 'Done' }).click();
   }
+  for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
+  const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyAnswer;
+  const until = new Date(Date.now() + 600_000).toISOString();
+  const requests: Request[] = [
+    { op: 'hold', action: { kind: 'make', event, n: 12, for: 'Santa Barbara Youth Soccer', until } },
+    { op: 'admit', code: (await call(page, 'tickets', sale))[0]!.code, gate: event },
+    { op: 'void', sale, tickets: [{ number: tickets[1]! }], reason: 'One child is ill' },
+    { op: 'shift', action: { kind: 'out', cents: 5_000, reason: 'Safe drop' } },
+  ];
+  for (const request of requests) expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
 /** Each screen, with something selected on it. */
@@ -69,6 +82,7 @@ test('axe finds nothing on any screen of an office, in three themes', async ({ o
   await busy(page, true);
   for await (const name of screens(page)) {
     await page.screenshot({ path: info.outputPath(`${name}.png`) });
+    await tidy(page, name);
     await cleanInThemes(page, name);
   }
 });
@@ -76,12 +90,7 @@ test('axe finds nothing on any screen of an office, in three themes', async ({ o
 test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at all sizes, in German`, async ({ one }, info) => {
   const { app, page } = await openAlone(one);
   await busy(page, false);
-  // Sell a lot, so that the amounts are long.
-  for (let sale = 0; sale < 10; sale += 1)
-    await page.evaluate(() => window.kiosk.execute({ op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } }));
-  await page.evaluate(() =>
-    window.kiosk.setSettings({ language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null }),
-  );
+  await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false });
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   for await (const name of screens(page)) {

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { execute } from './api';
 import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './cluster';
 import { Keys } from './keys';
 import { blind, codesOf, verified, wordsOf } from './printed';
@@ -172,16 +173,12 @@ test('a past event is replaced by the next one', async ({ cluster }) => {
   await cluster.selling(1);
   const page = cluster.page(1);
   const action = { kind: 'change', event: 'match', starts: '2026-11-28T19:00:00-08:00' } as const;
-  expect(await page.evaluate((change) => window.kiosk.execute({ op: 'event', action: change }), action)).toMatchObject({
-    value: { ok: true },
-  });
+  expect(await execute(page, { op: 'event', action })).toMatchObject({ ok: true });
   await page.reload();
   await expect(page.locator('.event').first()).toContainText('final');
   await sell(page, 1);
   await expect(result(page)).toContainText('final');
-  expect(await page.evaluate(() => window.kiosk.execute({ op: 'buy', items: [{ n: 1 }] }))).toMatchObject({
-    value: { event: 'final' },
-  });
+  expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'final' });
 });
 
 test('if too few tickets are left, the rest is offered and sold with one click', async ({ cluster }) => {

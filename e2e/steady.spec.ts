@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { call, execute, saveSettings } from './api';
 import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './clerk';
 import { test as base, Cluster, expect, result, SEASON, sell } from './cluster';
 import { SIZES, tidy } from './looks';
@@ -76,11 +77,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     }
     await resize(app, page, 1366, 768);
   };
-  const alter = (event: string, what: object) =>
-    page.evaluate(([id, changed]) => window.kiosk.execute({ op: 'event', action: { kind: 'change', event: id, ...changed } }), [
-      event,
-      what,
-    ] as const);
+  const alter = (event: string, what: object) => execute(page, { op: 'event', action: { kind: 'change', event, ...what } });
 
   await steady('a new site');
   await createManager(page, 'Maria Lopez', '4711');
@@ -128,10 +125,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await page.getByRole('button', { name: 'Later' }).click();
   await steady('the majority is back');
 
-  const events = await page.evaluate(async () => {
-    const view = await window.kiosk.view();
-    return view.ok ? view.value.events.map(({ id, sold }) => ({ id, sold })) : [];
-  });
+  const { events } = await call(page, 'view');
   const sold = events.find((event) => event.sold > 0)!;
   await alter(sold.id, { capacity: sold.sold });
   await expect(page.locator('.event', { hasText: 'UCLA' })).toContainText('Sold out');
@@ -191,9 +185,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Later' }).click();
   await expect(result(page)).toContainText('Not printed');
 
-  await page.evaluate(() =>
-    window.kiosk.setSettings({ language: 'en', theme: 'light', lockMinutes: 0, printsAtOnce: true, sound: true, gate: null }),
-  );
+  await saveSettings(page, { language: 'en', theme: 'light', lockMinutes: 0, printsAtOnce: true });
   await page.reload();
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
     await touch();

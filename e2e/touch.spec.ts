@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { execute } from './api';
 import { BY_HAND, go, openAlone, resize } from './clerk';
 import { expect, result, sell, sellAndDismiss, test } from './cluster';
 import { cleanInThemes, SIZES } from './looks';
@@ -78,7 +79,7 @@ test('a sale, a refusal and a wrong ticket each have a sound of their own, until
   const heard = () => notes.evaluate((played) => played.splice(0));
   await sellAndDismiss(page, 1);
   await expect.poll(heard).toEqual([660, 880]);
-  await page.evaluate(() => window.kiosk.execute({ op: 'buy', items: [{ event: 'final', n: 1 }] }));
+  await execute(page, { op: 'buy', items: [{ event: 'final', n: 1 }] });
   await sell(page, 10, 'final');
   await expect.poll(heard).toEqual([330, 220]);
   await go(page, 'Gate');

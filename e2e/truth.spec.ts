@@ -2,7 +2,9 @@ import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import type { BuyAnswer } from '../shared/commands/buy';
 import { ALPHA } from '../shared/constants';
+import { execute } from './api';
 import { resize } from './clerk';
 import { type Cluster, expect, result, sell, sellAndDismiss, test } from './cluster';
 import { Keys } from './keys';
@@ -42,22 +44,11 @@ async function printedFiles(cluster: Cluster, id: number): Promise<readonly stri
 
 /** Earlier sales, some voided and some printed. The log knows their state. */
 async function tradeBefore(page: Page): Promise<void> {
-  const done = await page.evaluate(async () => {
-    const execute = async (request: Parameters<typeof window.kiosk.execute>[0]) => {
-      const reply = await window.kiosk.execute(request);
-      return reply.ok && reply.value.ok ? reply.value : null;
-    };
-    const voided = await execute({ op: 'buy', items: [{ n: 2 }] });
-    if (voided?.op !== 'buy' || (await execute({ op: 'void', sale: voided.sale })) === null) return false;
-    const sold = await execute({ op: 'buy', items: [{ n: 1 }] });
-    if (sold?.op !== 'buy') return false;
-    const tickets = sold.tickets.map((number) => ({ event: sold.event, number }));
-    return (
-      (await execute({ op: 'print', sale: sold.sale, tickets })) !== null &&
-      (await execute({ op: 'confirm', sale: sold.sale, tickets })) !== null
-    );
-  });
-  expect(done).toBe(true);
+  const voided = (await execute(page, { op: 'buy', items: [{ n: 2 }] })) as BuyAnswer;
+  expect(await execute(page, { op: 'void', sale: voided.sale })).toMatchObject({ ok: true });
+  const { sale, event, tickets: numbers } = (await execute(page, { op: 'buy', items: [{ n: 1 }] })) as BuyAnswer;
+  const tickets = numbers.map((number) => ({ event, number }));
+  for (const op of ['print', 'confirm'] as const) expect(await execute(page, { op, sale, tickets })).toMatchObject({ ok: true });
 }
 
 /** A kiosk sells four tickets while the others are paused, so the outcome is unknown. */
@@ -74,7 +65,10 @@ async function sellIntoTheDark(
   const page = cluster.page(clerk);
   await before(page);
   await page.getByRole('button', { name: '4', exact: true }).click();
-  for (const id of others) cluster.signal(id, 'SIGSTOP');
+  await cluster.stallAtNextAction(
+    clerk,
+    others.map((id) => cluster.kiosk(id).child),
+  );
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   return { clerk, others };
@@ -87,25 +81,20 @@ for (const seller of ['follower', 'leader'] as const) {
     const { clerk, others } = await sellIntoTheDark(cluster, seller, tradeBefore);
     await cluster.close(clerk);
     const { page } = await cluster.open(clerk);
-    await expect(strip(page)).toContainText('1 sale is being checked');
+    await expect(strip(page)).toContainText('1 action is being checked');
     const dialog = await look(page);
     // Only that one. The kiosk's own log has the outcome of the earlier ones.
-    const row = dialog.getByTestId('asked-sale');
+    const row = dialog.getByTestId('delayed-action');
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('4 × match, Adult');
     await expect(dialog.getByTestId('unprinted-sale')).toHaveCount(0);
-    await row.getByRole('button', { name: 'Send again' }).click();
     await expect(row).toContainText('not known yet');
     // Only the log can end it.
     await expect(row).toHaveAttribute('data-state', 'checking');
     for (const id of others) cluster.signal(id, 'SIGCONT');
     await cluster.selling(clerk);
     // The others may have received the sale before the power cut. If not, it is sent again. In both cases it is sold once.
-    const again = row.getByRole('button', { name: 'Send again' });
-    await expect(async () => {
-      if (await again.isVisible()) await again.click({ timeout: 500 }).catch(() => undefined);
-      await expect(row).toHaveAttribute('data-state', 'sold', { timeout: 1_000 });
-    }).toPass({ timeout: 30_000 });
+    await expect(row).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
     await expect(row).toContainText('tickets 2-5');
     await row.getByRole('button', { name: 'Print' }).click();
     const print = page.getByRole('dialog', { name: 'Print tickets' });
@@ -135,11 +124,11 @@ test('S22: a sale cancelled without a majority stays cancelled, is not printed, 
   await cluster.close(clerk);
   const again = (await cluster.open(clerk)).page;
   const dialog = await look(again);
-  const row = dialog.getByTestId('asked-sale');
+  const row = dialog.getByTestId('delayed-action');
   await expect(row).toHaveAttribute('data-state', 'cancelling');
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(row).toHaveAttribute('data-state', 'not_sold', { timeout: 30_000 });
-  await expect(row).toContainText('nothing was sold');
+  await expect(row).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
+  await expect(row).toContainText(/nothing was sold/i);
   await row.getByRole('button', { name: 'OK' }).click();
   await expect(dialog).toContainText('All done');
   await dialog.getByRole('button', { name: 'Close' }).click();
@@ -152,14 +141,14 @@ test('S22: a sale from before a restart can be cancelled in the list', async ({ 
   const { clerk, others } = await sellIntoTheDark(cluster);
   await cluster.close(clerk);
   const { page } = await cluster.open(clerk);
-  const row = (await look(page)).getByTestId('asked-sale');
+  const row = (await look(page)).getByTestId('delayed-action');
   await row.getByRole('button', { name: 'Cancel sale' }).click();
   await expect(row).toHaveAttribute('data-state', 'cancelling');
-  await expect(row.getByRole('button', { name: 'Send again' })).toBeHidden();
+  await expect(row.getByRole('button', { name: 'Cancel sale' })).toBeHidden();
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(row).toHaveAttribute('data-state', 'not_sold', { timeout: 30_000 });
+  await expect(row).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
   await page.keyboard.press('Escape');
-  await expect(strip(page)).toContainText('1 sale is resolved');
+  await expect(strip(page)).toContainText('1 delayed action has finished');
   await left(page, '100 of 100 left');
 });
 
@@ -442,10 +431,10 @@ test('unfinished sales and warnings at three sizes, light and dark: nothing is h
   const dialog = await look(page);
   await picture('checking');
   await dialog.getByRole('button', { name: 'Cancel sale' }).click();
-  await expect(dialog.getByTestId('asked-sale')).toHaveAttribute('data-state', 'cancelling');
+  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'cancelling');
   await picture('giving-up');
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(dialog.getByTestId('asked-sale')).toHaveAttribute('data-state', 'not_sold', { timeout: 30_000 });
+  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
   await page.keyboard.press('Escape');
   await cluster.selling(clerk);
   await sellAndDismiss(page, 2);

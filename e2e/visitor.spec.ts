@@ -6,6 +6,7 @@ import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
+import { execute } from './api';
 import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 import { output, ROOT } from './packages/release';
@@ -120,7 +121,7 @@ test('a visitor buys, prints, shows, crashes the leader and adds a kiosk, withou
   await cleanInThemes(kiosks, 'the demo');
 
   const news = kiosks.getByRole('region', { name: 'Latest activity' });
-  await show.evaluate(() => window.kiosk.execute({ op: 'change', change: 'leader', kiosk: 2 }));
+  await execute(show, { op: 'change', change: 'leader', kiosk: 2 });
   await expect(news).toContainText('Kiosk 2 leads');
   await step(show, 'Crash').click();
   await cleanInThemes(show, 'crash');

@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { call } from './api';
 import { type } from './boxOffice';
 import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './cluster';
 import { output, ROOT } from './packages/release';
@@ -128,7 +129,7 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
   await cluster.selling(1, 2, 3);
   const leader = await cluster.leader(1);
   const { app, page } = cluster.kiosk(leader);
-  const ballot = () => page.evaluate(async () => ((await window.kiosk.view()) as { value: { ballot: string } }).value.ballot);
+  const ballot = async () => (await call(page, 'view')).ballot;
   const before = await ballot();
   await app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
   await expect.poll(ballot).not.toBe(before);

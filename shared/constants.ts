@@ -69,4 +69,4 @@ export const UNDO_MS = 60_000;
 /** Settings of a new window. */
 export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
 
-export const EMPTY_TILL: Till = { cart: [], hold: null, pending: null, last: null };
+export const EMPTY_TILL: Till = { cart: [], hold: null, tender: { kind: 'cash', given: null }, pending: null, last: null };

@@ -19,6 +19,8 @@ export const searchQuerySchema = z.strictObject({
   shift: z.int().min(1).optional(),
   /** `next` of the previous page. */
   before: z.int().min(0).optional(),
+  /** `next` of an earlier search: this one ends where that one did. */
+  until: z.int().min(0).optional(),
   limit: z.int().min(1).max(SEARCH_SALES_MAX),
 });
 export type SearchQuery = z.infer<typeof searchQuerySchema>;
@@ -44,6 +46,7 @@ export interface Figures {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
+  /** A sale counts when its last ticket is refunded. */
   readonly backSales: number;
   readonly backTickets: number;
   readonly backCents: number;
@@ -83,7 +86,7 @@ export interface MembershipChange {
 }
 
 export const exportSchema = z.discriminatedUnion('what', [
-  z.strictObject({ what: z.literal('sales'), query: searchQuerySchema.omit({ before: true, limit: true }) }),
+  z.strictObject({ what: z.literal('sales'), query: searchQuerySchema.omit({ before: true, until: true, limit: true }) }),
   z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
   z.strictObject({ what: z.literal('shifts') }),
 ]);

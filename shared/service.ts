@@ -67,8 +67,6 @@ export interface PendingView {
   readonly clerk: string;
   /** ms since 1970, by this kiosk's clock. */
   readonly at: number;
-  /** buy: the requested tickets. */
-  readonly items: readonly { readonly event: string; readonly category: string; readonly n: number }[];
   /** cancel: the request to cancel. */
   readonly target: string | null;
 }
@@ -182,7 +180,10 @@ export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; re
 export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
-  /** Carries out a request if the actor may make it. Never throws: a refusal is an answer. `exit` and `stop` are answered first. */
+  /**
+   * Carries out a request if the actor may make it. Never throws: a refusal is an answer. `exit` and `stop` are answered first. A clerk's
+   * change never times out: it resolves when its outcome is final.
+   */
   handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer>;
   view(): KioskView;
   /** Calls the listener after changes of the view. Returns a function that ends the subscription. */

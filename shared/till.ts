@@ -31,19 +31,24 @@ export type Order = Readonly<z.infer<typeof orderSchema>>;
 const pendingSaleSchema = z.strictObject({
   id: requestIdSchema,
   order: orderSchema,
-  /** The id of the cancel, if the clerk has cancelled it. */
-  cancel: requestIdSchema.optional(),
 });
 /** A sale without an answer so far. Retries have the same request id. */
 export type PendingSale = Readonly<z.infer<typeof pendingSaleSchema>>;
+
+const tenderSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('cash'), given: z.int().min(0).nullable() }),
+  z.strictObject({ kind: z.literal('card'), cash: z.int().min(0) }),
+]);
 
 export const tillSchema = z.strictObject({
   cart: z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY),
   /** The hold that the tickets in the cart come from. */
   hold: saleIdSchema.nullable(),
+  /** How the customer is going to pay. */
+  tender: tenderSchema,
   pending: pendingSaleSchema.nullable(),
   /** The last sale, which stays on the screen until the next one begins. */
   last: saleIdSchema.nullable(),
 });
-/** The cart and the open sale of a window. The main process keeps them while the page reloads, also after a crash. */
+/** The cart and the open sale of a window. The main process keeps them while the page reloads or the screen is locked. */
 export type Till = Readonly<z.infer<typeof tillSchema>>;

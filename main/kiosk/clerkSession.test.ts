@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { allows } from '../../shared/access';
 import type { Answer } from '../../shared/answers';
+import { COMMANDS } from '../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { Request } from '../../shared/requests';
 import { say } from '../../shared/said';
@@ -9,6 +11,13 @@ import { batch, event, founding } from '../tickets/fixtures';
 import { ClerkSession } from './clerkSession';
 import { refusing, resultAnswer } from './commands/answers';
 import { hashPin, isPin, PinGate } from './pins';
+
+/** The requests whose outcome is unknown, by id. */
+const OPEN: Readonly<Record<string, object>> = {
+  own: { op: 'buy', clerk: 'role' },
+  colleague: { op: 'buy', clerk: 'bob' },
+  addition: { op: 'change', clerk: 'bob' },
+};
 
 /** A kiosk that carries out every permitted request at once. */
 async function make(demo = false) {
@@ -39,6 +48,7 @@ async function make(demo = false) {
     demo,
     tickets: () => tickets,
     command: (request) => carryOut({ request }),
+    openCommand: (id) => (OPEN[id] as Command | undefined) ?? null,
     confirm: async () => {
       world.catchUp?.();
       return !world.cutOff;
@@ -171,7 +181,6 @@ describe('signing in', () => {
     expect(session.view()).toMatchObject({ state: 'signed_out', clerk: null });
     expect(await run(buy)).toMatchObject({ ok: false, reason: 'signed_out' });
     expect(await run({ op: 'show' })).toMatchObject({ ok: false, reason: 'signed_out' });
-    expect(await run({ op: 'help' })).toMatchObject({ ok: true });
     expect(await session.signIn('ann', '1111')).toMatchObject({ ok: false, reason: 'wrong_pin' });
     expect(await session.signIn('eve', '1111')).toMatchObject({ ok: false, reason: 'unknown_clerk' });
     expect(await session.signIn('ann', '2222')).toEqual({ ok: true });
@@ -185,7 +194,7 @@ describe('signing in', () => {
     session.lock();
     expect(session.view()).toMatchObject({ state: 'locked', clerk: { id: 'ann' } });
     expect(await run(open)).toMatchObject({ ok: false, reason: 'signed_out' });
-    expect(session.may('sell')).toBe(false);
+    expect(allows(session.view(), ['sell'])).toBe(false);
     expect(await session.signIn('ann', '0000')).toMatchObject({ ok: false });
     expect(session.view().state).toBe('locked');
     expect(await session.signIn('mia', '1111')).toEqual({ ok: true });
@@ -247,8 +256,8 @@ describe('a clerk', () => {
       add('eve', '3333'),
     ] satisfies Request[])
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
-    expect(session.may('sell')).toBe(true);
-    expect(session.may('reports')).toBe(false);
+    expect(allows(session.view(), ['sell'])).toBe(true);
+    expect(allows(session.view(), ['reports'])).toBe(false);
   });
 
   it('can return cash only from their own open drawer, which is checked before a manager has to come', async () => {
@@ -290,63 +299,6 @@ describe('a clerk', () => {
     });
     expect(await asked).toMatchObject({ ok: false, reason: 'no_shift' });
     expect(tickets.sale(sale)).toMatchObject({ status: 'live' });
-  });
-
-  const foreign = { shift: 7, cents: 1, reason: 'x' };
-  it.each<[Permission, readonly Request[]]>([
-    [
-      'sell',
-      [
-        buy,
-        open,
-        { op: 'cancel', target: 'x1' },
-        { op: 'print', sale: '2.1', tickets: [] },
-        { op: 'confirm', sale: '2.1', tickets: [] },
-        { op: 'shift', action: { kind: 'close', counted: 0 } },
-      ],
-    ],
-    ['void', [{ op: 'void', sale: '2.1' }]],
-    ['reprint', [{ op: 'reprint', sale: '2.1' }]],
-    ['admit', [{ op: 'admit', code: 'QK1' }]],
-    ['events', [{ op: 'event', action: { kind: 'close', event: 'match' } }]],
-    [
-      'kiosks',
-      [
-        { op: 'add_kiosk', kiosk: 4 },
-        { op: 'change', change: 'leader', kiosk: 2 },
-        { op: 'recover', site: 'x' },
-        { op: 'stop' },
-        { op: 'exit' },
-      ],
-    ],
-    [
-      'clerks',
-      [
-        { op: 'shift', action: { kind: 'close', shift: 7, counted: 0 } },
-        { op: 'shift', action: { kind: 'in', ...foreign } },
-        { op: 'shift', action: { kind: 'out', ...foreign } },
-        { op: 'clerk', action: { kind: 'change', target: 'mia', active: false } },
-      ],
-    ],
-  ])('needs the permission %s for these requests, and no other', async (permission, requests) => {
-    const { session, run, world } = await staffed();
-    await session.signIn('mia', '1111');
-    await run(add('one', '1111', [permission]));
-    await run(
-      add(
-        'rest',
-        '1111',
-        PERMISSIONS.filter((other) => other !== permission),
-      ),
-    );
-    await session.signIn('rest', '1111');
-    world.passed.length = 0;
-    for (const request of requests) expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
-    expect(world.passed).toEqual([]);
-    await session.signIn('one', '1111');
-    // A buy is then refused because there is no open shift.
-    for (const request of requests) expect(await run(request)).not.toMatchObject({ reason: 'not_permitted' });
-    expect(world.passed.length).toBe(requests.filter(({ op }) => op !== 'buy').length);
   });
 
   it('can change only their own PIN', async () => {
@@ -426,4 +378,52 @@ describe('PINs', () => {
     expect(gate.judge('ann', true)).toBe(0);
     expect(gate.waitMs('ann')).toBe(0);
   });
+});
+
+it('every command is checked for every role, and refused when signed out or locked', async () => {
+  const anyClerk = PERMISSIONS.join();
+  const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
+    ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
+    ...(['show', 'status', 'add_kiosk', 'change', 'import', 'write-off', 'recover', 'stop', 'exit'] as const).map(
+      (op) => [op, 'kiosks'] as const,
+    ),
+    ['cancel', anyClerk, { target: 'own' }],
+    ['cancel', 'clerks', { target: 'colleague' }],
+    ['cancel', 'kiosks', { target: 'addition' }],
+    ['cancel', '', { target: 'finished' }],
+    ['void', 'void', { sale: '9.1' }],
+    ['void', 'sell', { sale: '9.1', undo: true }],
+    ['void', 'clerks', { sale: '9.1', manager: true }],
+    ['payment', 'void'],
+    ['print', ''],
+    ['confirm', ''],
+    ['reprint', 'reprint'],
+    ['admit', 'admit'],
+    ['admit', 'clerks', { manager: true }],
+    ['event', 'events'],
+    ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['clerks'] } }],
+    ['shift', 'sell', { action: { kind: 'out' } }],
+    ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
+    ['verify', anyClerk],
+    ['help', anyClerk],
+  ];
+  expect(new Set(cases.map(([op]) => op))).toEqual(new Set(COMMANDS.map(({ op }) => op)));
+  const { session, run, tickets } = await make();
+  for (const target of ['boss', 'role'])
+    await run({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: [...PERMISSIONS], pin: '4711' } });
+  await session.signIn('role', '4711');
+  await run({ op: 'shift', action: { kind: 'open', float: 0 } });
+  const admitted = cases.map((): string[] => []);
+  const walk = async (role: string, ...permissions: Permission[]) => {
+    const action = { kind: 'change', target: 'role', permissions } as const;
+    tickets.apply(tickets.applied + 1, batch({ op: 'clerk', requestId: role, kiosk: 1, clerk: 'boss', issued: 1, at: 0, action }));
+    for (const [index, [op, , fields]] of cases.entries())
+      if ('request' in (await session.check({ op, ...fields } as Request, null))) admitted[index]!.push(role);
+  };
+  for (const permission of PERMISSIONS) await walk(permission, permission);
+  session.lock();
+  await walk('locked', ...PERMISSIONS);
+  session.signOut();
+  await walk('signed_out', ...PERMISSIONS);
+  expect(cases.map(([op], index) => `${op}: ${admitted[index]}`)).toEqual(cases.map(([op, roles]) => `${op}: ${roles}`));
 });

@@ -1,13 +1,16 @@
 import { setTimeout } from 'node:timers/promises';
+import { activeClerk } from '../../shared/access';
 import type { Answer, Refusal } from '../../shared/answers';
 import type { KioskId } from '../../shared/ballot';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/clerks';
 import { definitionOf } from '../../shared/commands';
+import type { Needed } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { isChanging, type Operation, type Request } from '../../shared/requests';
 import { say, type Words } from '../../shared/said';
 import type { Approval, SessionView, SignIn } from '../../shared/session';
 import type { ShiftView } from '../../shared/shifts';
+import type { Command } from '../../shared/values';
 import type { Tickets } from '../tickets';
 import { isPin, PinGate } from './pins';
 
@@ -21,6 +24,8 @@ export interface ClerkSessionParts {
   readonly tickets: () => Tickets;
   /** Carries out a request in the name of the operator. */
   readonly command: (request: Request) => Promise<Answer>;
+  /** Returns a command of this kiosk whose outcome is unknown, or null. */
+  readonly openCommand: (id: string) => Command | null;
   /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. */
   readonly confirm: () => Promise<boolean>;
   /** A clerk signed in or out, or locked the screen. */
@@ -91,11 +96,8 @@ export class ClerkSession {
 
   /** Whether the clerk may do this, or a manager allows it with a PIN. */
   async check(request: Request, approval: Approval | null): Promise<Allowed | Refusal> {
-    const { state, clerk, shift } = this.view();
+    const { state, clerk } = this.view();
     const { op } = request;
-    const { permission } = definitionOf(op);
-    // Nobody has to be signed in for it.
-    if (permission === 'nobody') return { request };
     if (state === 'set_up') {
       const open = ALWAYS_OPEN.has(op) || (await this.isNew()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
       if (open) return { request: named(request, OPERATOR) };
@@ -107,10 +109,9 @@ export class ClerkSession {
     if (clerk === null) return refused(request, 'signed_out', say('signed_out'));
     if (state === 'locked') return refused(request, 'signed_out', say('locked'));
     const own = named(request, clerk.id);
-    const needed =
-      typeof permission === 'function' ? permission(request as never, { id: clerk.id, shift: shift?.shift ?? null }) : permission;
-    if (needed === 'nobody' || needed === 'clerk' || clerk.permissions.includes(needed))
-      return this.drawerRefusal(request, clerk) ?? { request: own };
+    const needed = this.needed(request, clerk.id);
+    if (needed === 'operator') return refused(request, 'not_allowed', op === 'cancel' ? say('not_open') : say('operator_only'));
+    if (needed === 'clerk' || clerk.permissions.includes(needed)) return this.drawerRefusal(request, clerk) ?? { request: own };
     // Check before a manager has to come, and again afterwards: the drawer may have been closed meanwhile.
     const early = op === 'void' ? this.drawerRefusal(request, clerk) : null;
     if (early !== null) return early;
@@ -118,15 +119,20 @@ export class ClerkSession {
     return 'ok' in approved ? approved : (this.drawerRefusal(request, clerk) ?? approved);
   }
 
+  private needed(request: Request, id: string): Needed {
+    const { permission } = definitionOf(request.op);
+    if (typeof permission !== 'function') return permission;
+    return permission(request as never, { id, shift: this.shiftOf(id)?.shift ?? null, openCommand: this.parts.openCommand });
+  }
+
   /** The first manager of a new site is signed in at once. */
   onAnswer(answer: Answer): void {
     if (this.signedIn === null && answer.ok && answer.op === 'clerk') this.enter(answer.clerk);
   }
 
-  /** Whether the clerk who stands here may do this. */
-  may(permission: Permission): boolean {
-    const { state, clerk } = this.view();
-    return (state === 'set_up' || state === 'signed_in') && clerk !== null && clerk.permissions.includes(permission);
+  /** Who uses the window; null if nobody is signed in or the screen is locked. */
+  get clerk(): ClerkView | null {
+    return activeClerk(this.view());
   }
 
   /** The window is open. In a demo it begins with a signed-in clerk, as soon as the site has a majority. */
@@ -230,7 +236,7 @@ export class ClerkSession {
 }
 
 /** Allowed before it is known whether the site has clerks. */
-const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'cancel', 'stop', 'exit']);
+const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
 /** Safe before that is known, since they need a majority anyway. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 

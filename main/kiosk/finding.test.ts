@@ -233,6 +233,33 @@ describe('a search', () => {
 });
 
 describe('reports', () => {
+  it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
+    const tickets = play([{ n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' }]);
+    const totals = totalsOf(() => tickets);
+    const left = async (from: SalesTotals, event?: string) => {
+      const { sales, backSales } = (await from.report({ event })).totals;
+      return sales - backSales;
+    };
+    for (const [event, number, expected] of [
+      ['gala', 1, [1, 1, 1]],
+      ['match', 1, [1, 1, 0]],
+      ['gala', 2, [0, 0, 0]],
+    ] as const) {
+      apply(tickets, {
+        op: 'void',
+        requestId: event + number,
+        kiosk: 1,
+        clerk: 'max',
+        issued: 0,
+        at: 0,
+        sale: '2.1',
+        tickets: [{ event, number }],
+      });
+      for (const from of [totals, totalsOf(() => tickets)])
+        expect([await left(from), await left(from, 'gala'), await left(from, 'match')]).toEqual(expected);
+    }
+  });
+
   it('have the same sums as a count of every sale, at any time', { timeout: 120_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(deed, { maxLength: 12 }), fc.array(deed, { maxLength: 6 }), fc.boolean(), async (first, second, jump) => {
@@ -426,9 +453,9 @@ describe('reports', () => {
     const report = await exportCsv({ what: 'report', query: {} }, 'en', parts);
     expect(report.text.split('\r\n').slice(1)).toEqual([
       'total,,,2,6,58.00,1,3,29.00',
-      'event,match,Event match,0,2,10.00,0,1,5.00',
+      'event,match,Event match,2,2,10.00,1,1,5.00',
       'category,match/adult,Adult,0,0,0.00,0,0,0.00',
-      'category,match/child,Child,0,2,10.00,0,1,5.00',
+      'category,match/child,Child,2,2,10.00,1,1,5.00',
       'event,gala,Event gala,2,4,48.00,1,2,24.00',
       'category,gala/adult,Adult,2,4,48.00,1,2,24.00',
       'category,gala/child,Child,0,0,0.00,0,0,0.00',

@@ -12,6 +12,7 @@ import type { ReplicaView } from '../paxos';
 import { dataFolder, witnessFolder } from '../site/folders';
 import { type Loaded, refused } from '../site/load';
 import type { Store } from '../storage';
+import type { Actions } from './actions';
 import type { ClerkSession } from './clerkSession';
 import { clockWarning } from './clockWarning';
 import { writeCode } from './codes';
@@ -50,11 +51,12 @@ export interface KioskOptions {
   /** The data folder is locked, so a log file may be opened in it. */
   readonly onFolder: (folder: string) => void;
   /** The kiosk exists and can be displayed. It has no links yet and may still fail to start. */
-  readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'dataFolder'>) => void;
+  readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
 }
 
 export interface RunningKiosk {
   readonly service: KioskService;
+  readonly actions: Actions;
   /** The clerk at the window. */
   readonly session: ClerkSession;
   /** What that clerk can look up. */
@@ -215,6 +217,8 @@ class Kiosk implements RunningKiosk {
       log,
     });
     this.requests = new Requests({
+      dataFolder,
+      log,
       kiosk: self.id,
       incarnation: store.incarnation,
       files: this.files,
@@ -234,6 +238,10 @@ class Kiosk implements RunningKiosk {
 
   get service(): KioskService {
     return this.requests;
+  }
+
+  get actions(): Actions {
+    return this.requests.actions;
   }
 
   get session(): ClerkSession {

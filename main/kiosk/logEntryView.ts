@@ -1,3 +1,4 @@
+import type { CommandView } from '../../shared/actions';
 import type { CommandResult, LogEntryView, LoggedCommand } from '../../shared/answers';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import { formatBallot } from '../../shared/ballot';
@@ -44,10 +45,22 @@ export function logEntryView(entry: AppliedEntry): LogEntryView {
   }
 }
 
+/** Describes a command for a screen, without PINs and secrets. */
+export function commandView(command: Command): CommandView {
+  const { op, requestId, kiosk, clerk, approver, at } = command;
+  return {
+    requestId,
+    kiosk,
+    clerk,
+    ...(approver === undefined ? {} : { approver }),
+    at,
+    op,
+    ...loggedDefinitionOf(op).logged(command as never),
+  };
+}
+
 function logged(command: Command, result: CommandResult): LoggedCommand {
-  const { requestId, kiosk, clerk, approver, at } = command;
-  const base = { requestId, kiosk, clerk, ...(approver === undefined ? {} : { approver }), at, result: resultOf(result) };
-  return { ...base, op: command.op, ...loggedDefinitionOf(command.op).logged(command as never) };
+  return { ...commandView(command), result: resultOf(result) };
 }
 
 function resultOf(result: CommandResult): LoggedCommand['result'] {

@@ -2,11 +2,9 @@ import type { Slot } from '../../shared/ballot';
 import type { CodeCheck } from '../../shared/codes';
 import type { PrintLanguage } from '../../shared/printing';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/reports';
-import { told } from '../../shared/said';
 import type { ShiftView } from '../../shared/shifts';
 import type { Locality } from '../../shared/site';
 import type { Tickets } from '../tickets';
-import type { ClerkSession } from './clerkSession';
 import { exportCsv } from './exports';
 import type { History } from './history';
 import type { SalesTotals } from './salesTotals';
@@ -16,7 +14,6 @@ import { type SearchParts, searchSales } from './search';
 const CHANGES_MAX = 100;
 
 export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
-  readonly session: Pick<ClerkSession, 'may'>;
   readonly tickets: () => Tickets;
   readonly history: Pick<History, 'range'>;
   readonly salesTotals: SalesTotals;
@@ -25,24 +22,20 @@ export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
   readonly locality: () => Locality;
 }
 
-/** What the signed-in clerk can look up: sales, reports, shifts and membership changes. Throws if the clerk may not see it. */
+/** Looks up sales, reports, shifts and membership changes. The window's route table says who may see them. */
 export class Reports {
   constructor(private readonly parts: ReportsParts) {}
 
-  /** Allowed for clerks who sell, and for those who see reports. */
   async search(query: SearchQuery): Promise<SearchPage> {
-    if (!this.parts.session.may('sell') && !this.parts.session.may('reports')) throw told('sales_hidden');
     return searchSales(query, this.parts);
   }
 
   async report(query: ReportQuery): Promise<SalesReport> {
-    this.checkPermission();
     return this.parts.salesTotals.report(query);
   }
 
   /** The column names are in this language. */
   async exportCsv(query: ExportQuery, language: PrintLanguage): Promise<CsvFile> {
-    this.checkPermission();
     return exportCsv(query, language, {
       site: this.parts.site,
       locality: this.parts.locality(),
@@ -54,12 +47,7 @@ export class Reports {
 
   /** Open and closed shifts below number `before`, newest first. */
   shifts(before: number | null, limit: number): readonly ShiftView[] {
-    this.checkPermission();
     return this.parts.tickets().shifts.list(before, limit);
-  }
-
-  private checkPermission(): void {
-    if (!this.parts.session.may('reports')) throw told('reports_hidden');
   }
 
   /** Newest first, with details from the log as far as it is available. */

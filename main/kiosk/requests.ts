@@ -1,12 +1,15 @@
+import path from 'node:path';
 import type { Answer, ProgressAnswer } from '../../shared/answers';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { Request } from '../../shared/requests';
+import { OPERATOR } from '../../shared/clerks';
+import { isChanging, type Request } from '../../shared/requests';
 import type { ReserveView } from '../../shared/reserves';
 import type { Said } from '../../shared/said';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/service';
 import type { Locality } from '../../shared/site';
-import type { HeldBack } from '../../shared/values';
+import type { Command, HeldBack } from '../../shared/values';
 import type { Effect, Engine } from '../engine';
+import { Actions } from './actions';
 import { ClerkSession } from './clerkSession';
 import { hasOtherKey, readCode } from './codes';
 import { Commands } from './commands';
@@ -26,6 +29,8 @@ import type { ViewFeed } from './viewFeed';
 export interface RequestsParts {
   readonly kiosk: KioskId;
   readonly incarnation: string;
+  readonly dataFolder: string;
+  readonly log: (line: string) => void;
   readonly files: SiteFiles;
   readonly locality: () => Locality;
   readonly engine: Engine;
@@ -47,6 +52,7 @@ export class Requests implements KioskService {
   private readonly commands: Commands;
   private readonly openRequests: OpenRequests;
   private readonly reads: Reads;
+  readonly actions: Actions;
   readonly session: ClerkSession;
   readonly reports: Reports;
 
@@ -74,8 +80,10 @@ export class Requests implements KioskService {
       withdraw: (id) => driver.input({ type: 'withdraw-read', id }),
       selling,
     });
+    this.actions = new Actions(path.join(parts.dataFolder, 'actions.json'), (...saved) => this.commands.resubmit(...saved), parts.log);
     this.commands = new Commands({
       ...parts,
+      actions: this.actions,
       site,
       timeZone,
       siteTime: () => engine.siteTime,
@@ -101,6 +109,7 @@ export class Requests implements KioskService {
       demo,
       tickets,
       command: (request) => this.handle(request, { kind: 'operator' }),
+      openCommand: (id) => this.openCommand(id),
       confirm: () => this.reads.confirm(),
       onChange: () => feed.changed(),
       now,
@@ -109,7 +118,6 @@ export class Requests implements KioskService {
     const salesTotals = new SalesTotals({ tickets, hours: new Hours(timeZone), kioskName });
     const unreported = () => engine.escrow.ledger.unreported().flatMap(({ sale }) => engine.sale(sale) ?? []);
     this.reports = new Reports({
-      session: this.session,
       tickets,
       unreported,
       history,
@@ -121,13 +129,35 @@ export class Requests implements KioskService {
   }
 
   async handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {
+    const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
+    if (clerk === undefined || !isChanging(request)) return this.attempt(request, actor, onProgress);
+    const { op, id = this.commands.submitter.newId() } = request;
+    const response = await this.actions.run(id, { op, clerk }, (report) =>
+      this.attempt({ ...request, id }, actor, (progress) => {
+        report(progress);
+        onProgress?.(progress);
+      }),
+    );
+    if (clerk === OPERATOR) this.session.onAnswer(response);
+    return response;
+  }
+
+  private async attempt(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {
     const allowed = actor.kind === 'operator' ? { request } : await this.session.check(request, actor.approval);
     if ('ok' in allowed) return allowed;
     const began = performance.now();
     const answer = await this.commands.carryOut(allowed.request, allowed.approver, onProgress);
     this.parts.meter.answered(answer, performance.now() - began);
-    if (actor.kind === 'clerk') this.session.onAnswer(answer);
     return answer;
+  }
+
+  /** Returns a command of this kiosk whose outcome is unknown, or null. Repeating the id of an earlier sale does not open it again. */
+  private openCommand(id: string): Command | null {
+    const { engine } = this.parts;
+    const command = this.actions.openCommand(id) ?? engine.pending(id);
+    if (command === null || engine.escrow.ledger.ofRequest(id) !== undefined) return null;
+    const sale = engine.tickets.saleOf(id);
+    return sale !== null && sale.slot <= command.issued ? null : command;
   }
 
   get currency(): string {

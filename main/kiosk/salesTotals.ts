@@ -16,8 +16,14 @@ interface Cell {
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly payment: PaymentKind;
-  readonly figures: Mutable;
+  readonly figures: Readonly<Record<Scope, Mutable>>;
 }
+
+/** A sale of several lines counts once for the site, once for each of its events, and once for each of its categories. */
+const SCOPES = ['site', 'event', 'category'] as const;
+type Scope = (typeof SCOPES)[number];
+
+type Line = SaleFacts['lines'][number];
 
 type Mutable = { -readonly [K in keyof Figures]: Figures[K] };
 
@@ -90,24 +96,46 @@ export class SalesTotals {
     if (facts === null) return;
     // Cancelled before anybody had a ticket: as if it had never been sold.
     if (undone.status === 'cancelled') this.add(facts, facts, -1);
-    else this.add({ ...facts, lines: partOf(facts.lines, undone.places) }, undone, 'back');
+    else {
+      const refunds = tickets.undone.ofSale(undone.sale);
+      const soFar = refunds.slice(0, refunds.findIndex(({ places }) => places[0] === undone.places[0]) + 1).flatMap(({ places }) => places);
+      const refunded = partOf(facts.lines, (place) => undone.places.includes(place));
+      this.add(
+        { ...facts, lines: refunded },
+        undone,
+        'back',
+        partOf(facts.lines, (place) => !soFar.includes(place)),
+      );
+    }
   }
 
-  /** @param where time, kiosk and clerk of the sale or the refund */
-  private add({ payment, lines }: SaleFacts, where: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>, side: 1 | -1 | 'back'): void {
+  /**
+   * @param where time, kiosk and clerk of the sale or the refund
+   * @param left the tickets that the customer keeps after a refund
+   */
+  private add(
+    { payment, lines }: SaleFacts,
+    where: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
+    side: 1 | -1 | 'back',
+    left: readonly Line[] = [],
+  ): void {
     const hour = this.parts.hours.startOf(where.at);
-    for (const [place, { event, category, tickets, cents }] of lines.entries()) {
-      const { figures } = this.cell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
-      // A sale of several lines is one sale.
-      const sales = place === 0 ? 1 : 0;
-      if (side === 'back') {
-        figures.backSales += sales;
-        figures.backTickets += tickets;
-        figures.backCents += cents;
-      } else {
-        figures.sales += side * sales;
-        figures.tickets += side * tickets;
-        figures.cents += side * cents;
+    for (const line of lines) {
+      const { event, category, tickets, cents } = line;
+      const cell = this.cell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
+      for (const scope of SCOPES) {
+        const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
+        const sales = lines.find(inScope) === line && !left.some(inScope) ? 1 : 0;
+        const figures = cell.figures[scope];
+        if (side === 'back') {
+          figures.backSales += sales;
+          figures.backTickets += tickets;
+          figures.backCents += cents;
+        } else {
+          figures.sales += side * sales;
+          figures.tickets += side * tickets;
+          figures.cents += side * cents;
+        }
       }
     }
   }
@@ -116,7 +144,7 @@ export class SalesTotals {
     const key = `${of.hour} ${of.event} ${of.category} ${of.kiosk} ${of.payment} ${of.clerk}`;
     const known = this.cells.get(key);
     if (known !== undefined) return known;
-    const cell = { ...of, figures: nothing() };
+    const cell = { ...of, figures: { site: nothing(), event: nothing(), category: nothing() } };
     this.cells.set(key, cell);
     return cell;
   }
@@ -136,16 +164,10 @@ export class SalesTotals {
     let left = SLICE;
     for (const cell of [...this.cells.values()]) {
       if (cell.hour < from || cell.hour >= to || (only !== undefined && cell.event !== only)) continue;
-      for (const group of [
-        totals,
-        events.of(cell.event),
-        categories.of(`${cell.event} ${cell.category}`),
-        hours.of(cell.hour),
-        kiosks.of(cell.kiosk),
-        clerks.of(cell.clerk),
-        payments.of(cell.payment),
-      ])
-        include(group, cell.figures);
+      for (const group of [totals, hours.of(cell.hour), kiosks.of(cell.kiosk), clerks.of(cell.clerk), payments.of(cell.payment)])
+        include(group, only === undefined ? cell.figures.site : cell.figures.event);
+      include(events.of(cell.event), cell.figures.event);
+      include(categories.of(`${cell.event} ${cell.category}`), cell.figures.category);
       left -= 1;
       if (left > 0) continue;
       left = SLICE;
@@ -175,12 +197,12 @@ export class SalesTotals {
 }
 
 /** Only these tickets, by their indexes in the sale. */
-function partOf(lines: SaleFacts['lines'], places: readonly number[]): SaleFacts['lines'] {
+function partOf(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
   let first = 0;
   const parts = lines.map((line) => {
     const start = first;
     first += line.tickets;
-    const tickets = places.filter((place) => place >= start && place < start + line.tickets).length;
+    const tickets = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isWanted).length;
     return { ...line, tickets, cents: (line.cents / line.tickets) * tickets };
   });
   return parts.filter(({ tickets }) => tickets > 0);
@@ -203,7 +225,7 @@ class Groups<K> {
 
   /** Groups with any sales. */
   list(order: (a: K, b: K) => number): [K, Figures][] {
-    return [...this.byKey].filter(([, { sales, backSales }]) => sales > 0 || backSales > 0).sort(([a], [b]) => order(a, b));
+    return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => order(a, b));
   }
 }
 

@@ -28,7 +28,7 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
     next,
     tookMs: performance.now() - begun,
   });
-  const { text = '', event, before, limit, ...rest } = query;
+  const { text = '', event, before, until = 0, limit, ...rest } = query;
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return done([], null);
   if (text !== '' && !NUMBER.test(text)) {
@@ -38,13 +38,13 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
   const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
   const found: SaleView[] = [];
   let next: number | null = before ?? tickets.sales.count;
-  while (next !== null && found.length < limit) {
-    const page = tickets.sales.search(matcher, next, limit - found.length, SLICE_ROWS);
+  while (next !== null && next > until && found.length < limit) {
+    const page = tickets.sales.search(matcher, next, limit - found.length, Math.min(SLICE_ROWS, next - until));
     found.push(...page.sales.map((sale) => tickets.view(sale)));
     next = page.next;
     if (next !== null && found.length < limit) await setImmediate();
   }
-  return done(found, next);
+  return done(found, next || null);
 }
 
 /** The sale with this id, request id or ticket code. */

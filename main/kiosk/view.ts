@@ -68,7 +68,6 @@ export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
       op: command.op,
       clerk: command.clerk,
       at: command.at,
-      items: command.op === 'buy' ? command.items : [],
       target: command.op === 'cancel' ? command.target : null,
     })),
     lostData: replica.lostData,

@@ -30,7 +30,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
   const answer = request.op === 'show' ? await showWhole((page) => execute(page, onProgress), request) : await execute(request, onProgress);
   lines.push(answerText(answer, currency));
   if (answer.ok && answer.op === 'show' && request.op === 'show') lines.push(...whatIsLeftOut(request, answer));
-  return { text: lines.join('\n'), ok: answer.ok };
+  return { text: lines.join('\n'), ok: answer.ok, requestId: 'requestId' in answer ? answer.requestId : undefined };
 }
 
 function refused(answer: Extract<Answer, { ok: false }>, currency: string): ConsoleOutput {

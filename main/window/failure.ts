@@ -9,13 +9,13 @@ const TRY_AGAIN_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
 export async function tellFailure(first: FirstWindow, folder: string, why: Said): Promise<void> {
-  const { window, gate } = first;
+  const { window, ipc } = first;
   const sentence = englishOf(why);
   if (sentence !== first.failure) {
     keepLog(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${TRY_AGAIN_MS / 1_000} s: ${sentence}`);
   }
-  gate.refuse(why);
+  ipc.serve(async () => ({ ok: false, error: why }));
   if (first.failure === null) {
     // The page may already show a kiosk.
     window.webContents.reload();

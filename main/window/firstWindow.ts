@@ -3,7 +3,7 @@ import type { BrowserWindow } from 'electron';
 import { endLog, log } from '../kiosk/failStop';
 import { app, Menu } from './electron';
 import type { KnownKiosk } from './firstKiosk';
-import { Gate } from './gate';
+import { IpcServer } from './ipc';
 import { lockToCounter } from './kioskMode';
 import { setupSession } from './protocol';
 import { handOver, isSupervised } from './supervisor';
@@ -13,7 +13,7 @@ import { createWindow } from './window';
 export interface FirstWindow {
   readonly window: BrowserWindow;
   /** Holds the page's requests until the kiosk can answer them. */
-  readonly gate: Gate;
+  readonly ipc: IpcServer;
   /** Whether closing the window is allowed: no kiosk is running, or it is shutting down. */
   mayClose: boolean;
   /** Called on a signal to end. */
@@ -52,7 +52,7 @@ export async function openWindow({ folder, title, locked }: KnownKiosk): Promise
   await app.whenReady();
   setupSession();
   const window = createWindow(title, () => first.mayClose, locked, log);
-  const first: FirstWindow = { window, gate: new Gate(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  const first: FirstWindow = { window, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => first.stop());
   // Starting the kiosk again shows this window.
   app.on('second-instance', () => {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { OPERATOR } from '../../shared/clerks';
-import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/constants';
+import { DEFAULT_SETTINGS } from '../../shared/constants';
 import type { WindowMode } from '../../shared/ipc';
 import { chosenPrinter, type PrintLanguage } from '../../shared/printing';
 import { type RunningKiosk, startKiosk } from '../kiosk';
@@ -18,12 +18,14 @@ import { endFailure, tellFailure } from './failure';
 import { type KnownKiosk, titleOf } from './firstKiosk';
 import { type FirstWindow, openWindow, refuse } from './firstWindow';
 import { HiddenPage } from './hiddenPage';
-import { setupIpc } from './ipc';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
+import { OpenSales } from './openSales';
 import { createPdfPrinter } from './pdf';
 import { setupPicture } from './picture';
 import { pageParts, setupPrinting } from './printing';
+import { createRouter } from './router';
+import { runningRoutes, startRoutes } from './routes';
 import { SettingsFile } from './settings';
 import { watchSleep } from './sleep';
 import { setStartAtLogin } from './startAtLogin';
@@ -32,7 +34,14 @@ import { isSupervised } from './supervisor';
 /** How long a stopping kiosk waits for pages at a printer. */
 const PRINTING_PATIENCE_MS = 10_000;
 
-type Made = Pick<RunningKiosk, 'service' | 'dataFolder'>;
+type Made = Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>;
+
+/** A kiosk that the window shows, although it may still be starting. */
+interface Shown {
+  readonly settings: SettingsFile;
+  readonly routes: ReturnType<typeof startRoutes>;
+  readonly end: () => void;
+}
 
 function systemLanguage(): PrintLanguage {
   return app.getLocale().startsWith('de') ? 'de' : 'en';
@@ -131,14 +140,14 @@ async function startNamed(args: KioskArguments, installed: Installation | null, 
     keepLog(new LogFile(own));
   };
   for (;;) {
-    const shown: { settings?: SettingsFile; end?: () => void } = {};
+    let shown = null as Shown | null;
     const onMade = (kiosk: Made) => {
-      if (first.failure === null) Object.assign(shown, show(kiosk, installed, first));
+      if (first.failure === null) shown = show(kiosk, installed, first);
     };
     const started = await startKiosk({ ...args, rejoin, log, onFolder, onMade });
-    if (started.ok) return open(started.kiosk, installed, first, shown.settings ?? show(started.kiosk, installed, first).settings);
+    if (started.ok) return open(started.kiosk, installed, first, shown ?? show(started.kiosk, installed, first));
     if (installed === null) return refuse(started.sentence);
-    shown.end?.();
+    shown?.end();
     await tellFailure(first, args.dataPath ?? dataFolder(installed.site, args.kiosk), started.said);
   }
 }
@@ -157,30 +166,20 @@ async function knownWithCare(
 }
 
 /** Shows the kiosk while it links with the others. */
-function show(
-  { service, dataFolder }: Made,
-  installed: Installation | null,
-  first: FirstWindow,
-): { settings: SettingsFile; end: () => void } {
+function show(kiosk: Made, installed: Installation | null, { ipc }: FirstWindow): Shown {
   // As chosen when this machine was set up, until somebody changes it here.
   const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
-  const settings = new SettingsFile(path.join(dataFolder, 'window.json'), log, { ...DEFAULT_SETTINGS, language, printsAtOnce });
-  const { window } = first;
-  // The service sends at most one view per frame.
-  const end = service.subscribe((view) => {
-    if (!window.isDestroyed()) window.webContents.send('kiosk:changed', view);
-  });
-  first.gate.show({
-    'kiosk:view': () => service.view(),
-    'kiosk:settings': () => settings.get(),
-    'kiosk:till': () => EMPTY_TILL,
-    'kiosk:window-mode': () => modeOf(installed),
-  });
-  return { settings, end };
+  const settings = new SettingsFile(path.join(kiosk.dataFolder, 'window.json'), log, { ...DEFAULT_SETTINGS, language, printsAtOnce });
+  const routes = startRoutes(kiosk, settings, modeOf(installed));
+  ipc.serve(
+    createRouter(routes, () => kiosk.session.view(), log),
+    Object.keys(routes),
+  );
+  return { settings, routes, end: kiosk.service.subscribe(() => void ipc.publish('view')) };
 }
 
-function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstWindow, settings: SettingsFile): void {
-  const { window } = first;
+function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstWindow, { settings, routes }: Shown): void {
+  const { window, ipc } = first;
   const mode = modeOf(installed);
   // The kiosk outlives a start script that was killed.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
@@ -224,20 +223,20 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
   });
   prints.subscribe((queue) => kiosk.tellPrinter(chosenPrinter(queue)));
   watchSleep(() => kiosk.slept());
-  setupIpc(first.gate, {
+  const running = runningRoutes({
     window,
     kiosk,
     exportFolder: path.join(kiosk.dataFolder, 'exports'),
     queue: prints,
+    openSales: new OpenSales(kiosk.service, prints, () => void ipc.publish('openSales'), log),
+    printPage: hidden,
     pages: () => pageParts(printing),
-    onUse: () => kiosk.touched(),
-    // Somebody who looks at tickets will probably print them.
-    onPreview: () => hidden.warm(),
-    settings,
-    language,
     mode,
-    log,
   });
+  prints.subscribe(() => void ipc.publish('printQueue'));
+  kiosk.actions.on('change', () => void ipc.publish('actions')).restore();
+  ipc.onCall = () => kiosk.touched();
+  ipc.serve(createRouter({ ...routes, ...running }, () => kiosk.session.view(), log));
   kiosk.session.open();
   endFailure(first);
   const picture = switchValue('picture');

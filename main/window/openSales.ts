@@ -2,7 +2,6 @@ import type { OpenSalesView } from '../../shared/ipc';
 import { asksClerk, type ElsewhereSale, isOnItsWay } from '../../shared/printing';
 import type { KioskService, KioskView, SaleView } from '../../shared/service';
 import type { PrintQueue } from '../printing';
-import { AskedSales } from './askedSales';
 import { UnprintedSales } from './unprintedSales';
 
 /** The list is updated at most this often. */
@@ -10,11 +9,10 @@ const REFRESH_MS = 100;
 /** A running kiosk prints its own sales. Others are offered them only after this time. */
 const ELSEWHERE_MS = 30_000;
 
-/** The sales that a clerk still has to deal with at this kiosk: without an answer, or not printed. */
+/** The sales whose tickets a clerk still has to print at this kiosk. */
 export class OpenSales {
-  private readonly asked: AskedSales;
   private readonly unprinted: UnprintedSales;
-  private current: OpenSalesView = { version: 0, asked: [], unprinted: [], elsewhere: [] };
+  private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
   private text = '';
   private timer: NodeJS.Timeout | null = null;
   private wake: NodeJS.Timeout | null = null;
@@ -29,7 +27,6 @@ export class OpenSales {
     log: (line: string) => void,
   ) {
     const soon = () => this.refreshSoon();
-    this.asked = new AskedSales(service, soon);
     this.unprinted = new UnprintedSales(service, service.view().kiosk.id, soon, log);
     service.subscribe(soon);
     queue.subscribe(soon);
@@ -40,10 +37,6 @@ export class OpenSales {
     return this.current;
   }
 
-  seen(requestId: string): void {
-    this.asked.seen(requestId);
-  }
-
   private refreshSoon(): void {
     this.timer ??= setTimeout(() => this.refresh(), REFRESH_MS);
   }
@@ -51,16 +44,15 @@ export class OpenSales {
   private refresh(): void {
     this.timer = null;
     const view = this.service.view();
-    const inMs = this.asked.follow(view.pending, Date.now() - view.clockOffMs);
     this.unprinted.follow(view.applied, view.reserve?.unreported);
     const elsewhere = this.elsewhere(view);
     if (this.wake !== null) clearTimeout(this.wake);
-    const waits = [inMs, this.elsewhereInMs()].filter((ms) => ms !== null);
-    this.wake = waits.length === 0 ? null : setTimeout(() => this.refresh(), Math.min(...waits));
+    const waitMs = this.elsewhereInMs();
+    this.wake = waitMs === null ? null : setTimeout(() => this.refresh(), waitMs);
     const sales = new Map([...this.unfinished(), ...this.unprinted.list()].map((sale) => [sale.sale, sale]));
     // Sales that are being cancelled or printed are not offered for printing.
     const unprinted = [...sales.values()].filter((sale) => !isBeingCancelled(view, sale.requestId) && !this.isLeaving(sale));
-    const list = { asked: this.asked.list(), unprinted, elsewhere };
+    const list = { unprinted, elsewhere };
     const text = JSON.stringify(list);
     if (text === this.text) return;
     this.text = text;

@@ -3,9 +3,5 @@ import { powerMonitor } from './electron';
 /** Calls `slept` when this machine goes to sleep and when it wakes up, because the other kiosks may have sold meanwhile. */
 export function watchSleep(slept: () => void): void {
   powerMonitor.on('suspend', slept);
-  onWake(slept);
-}
-
-export function onWake(woke: () => void): void {
-  powerMonitor.on('resume', woke);
+  powerMonitor.on('resume', slept);
 }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { CALL_CHANNEL } from '../../shared/ipc';
 import { said } from '../../shared/said';
-import { ASSISTANT_CASES, hostileArguments } from '../../shared/testing/ipcCases';
 import { runAssistant } from './firstStart';
 import { openWindow } from './firstWindow';
 import { HiddenPage } from './hiddenPage';
@@ -10,6 +10,7 @@ import { registerScheme } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { watchSleep } from './sleep';
 import { type FakeWindow, type MenuEntry, reset, served, told, world } from './testing/electron';
+import { ASSISTANT_CASES, hostileArguments } from './testing/routeCases';
 import { createWindow } from './window';
 
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
@@ -25,14 +26,14 @@ beforeEach(() => {
 });
 
 /** Sends a request from a frame of that window. */
-function ask(channel: string, senderFrame: { readonly url: string } | null, argument?: unknown): Promise<unknown> {
-  return world.handlers.get(channel)!({ senderFrame }, argument);
+function ask(route: string, senderFrame: { readonly url: string } | null, argument?: unknown): Promise<unknown> {
+  return world.handlers.get(CALL_CHANNEL)!({ senderFrame }, route, argument);
 }
 
 async function assistant(): Promise<FakeWindow> {
   const before = world.windows.length;
   void runAssistant(() => undefined);
-  await vi.waitFor(() => expect(world.handlers.has('assistant:finish')).toBe(true));
+  await vi.waitFor(() => expect(world.handlers.has(CALL_CHANNEL)).toBe(true));
   return world.windows[before]!;
 }
 
@@ -63,7 +64,7 @@ it('the session of all windows grants no permissions, and serves its files with 
   expect(told.schemes).toEqual([{ scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: false, codeCache: true } }]);
 });
 
-it('every window has the common web preferences and its own preload script; a hidden page runs no scripts', async () => {
+it('every window has the common web preferences and the preload script; a hidden page runs no scripts', async () => {
   createWindow(
     'Kiosk 1',
     () => false,
@@ -74,7 +75,7 @@ it('every window has the common web preferences and its own preload script; a hi
   await new HiddenPage().use(async () => undefined);
   expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([
     { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
-    { ...PAGE_PREFERENCES, preload: '/app/out/preload/assistant.cjs' },
+    { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
     { ...PAGE_PREFERENCES, javascript: false },
   ]);
 });
@@ -93,23 +94,23 @@ describe("the kiosk's window", () => {
     const first = await openWindow(KIOSK);
     const window = world.windows[0]!;
     const asked: string[] = [];
-    first!.gate.open((async (channel: string) => {
-      asked.push(channel);
+    first!.ipc.serve((async (route: string) => {
+      asked.push(route);
       return { ok: true, value: null };
     }) as never);
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(PAGE_URL);
-    expect(await ask('kiosk:view', mainFrame)).toEqual({ ok: true, value: null });
-    for (const frame of [null, { url: PAGE_URL }]) expect(await ask('kiosk:view', frame)).toEqual(REFUSED);
+    expect(await ask('view', mainFrame)).toEqual({ ok: true, value: null });
+    for (const frame of [null, { url: PAGE_URL }]) expect(await ask('view', frame)).toEqual(REFUSED);
     // Any page in this window has the preload script.
     for (const url of ['about:blank', 'data:text/html,', 'https://kiosk/index.html', 'app://other/index.html']) {
       await window.loadURL(url);
-      expect(await ask('kiosk:view', window.webContents.mainFrame), url).toEqual(REFUSED);
+      expect(await ask('view', window.webContents.mainFrame), url).toEqual(REFUSED);
     }
     await window.loadURL(PAGE_URL);
     window.destroyed = true;
-    expect(await ask('kiosk:view', window.webContents.mainFrame)).toEqual(REFUSED);
-    expect(asked).toEqual(['kiosk:view']);
+    expect(await ask('view', window.webContents.mainFrame)).toEqual(REFUSED);
+    expect(asked).toEqual(['view']);
   });
 
   it('is opened once for each data folder, by a lock in its profile', async () => {
@@ -173,12 +174,11 @@ describe('the assistant of the first start', () => {
     const window = await assistant();
     const { mainFrame } = window.webContents;
     expect(mainFrame.url).toBe(ASSISTANT_URL);
-    expect([...world.handlers.keys()].sort()).toEqual(Object.keys(ASSISTANT_CASES).sort());
-    expect(await ask('assistant:state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
-    for (const channel of Object.keys(ASSISTANT_CASES) as AssistantRequest[]) {
-      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await ask(channel, frame), channel).toEqual(REFUSED);
-      for (const [name, argument] of hostileArguments(ASSISTANT_CASES[channel]))
-        expect(await ask(channel, mainFrame, argument), `${channel}: ${name}`).toMatchObject({
+    expect(await ask('state', mainFrame)).toMatchObject({ ok: true, value: { site: null } });
+    for (const route of Object.keys(ASSISTANT_CASES) as AssistantRequest[]) {
+      for (const frame of [null, { url: ASSISTANT_URL }]) expect(await ask(route, frame), route).toEqual(REFUSED);
+      for (const [name, argument] of hostileArguments(ASSISTANT_CASES[route]))
+        expect(await ask(route, mainFrame, argument), `${route}: ${name}`).toMatchObject({
           ok: false,
           error: { code: 'misunderstood' },
         });

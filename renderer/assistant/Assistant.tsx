@@ -1,9 +1,9 @@
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { AssistantResults, AssistantState, FoundFile } from '../../shared/assistant';
-import { useEffect } from '../common/effects';
+import type { FoundFile, OpenedFile } from '../../shared/assistant';
+import { routeQuery } from '../api/queries';
 import { Segmented } from '../common/Segmented';
 import { LANGUAGES, type Language, language, messages, setLanguage, useLanguage } from '../messages';
-import { asked } from './bridge';
 import { CodeStep } from './CodeStep';
 import { FileStep } from './FileStep';
 import { OptionsStep } from './OptionsStep';
@@ -13,14 +13,12 @@ const LOOK_MS = 2_000;
 
 const STEPS = ['file', 'code', 'options'] as const;
 
-type Opened = AssistantResults['assistant:open'];
-
 /** Sets up this machine: the kiosk's file, its code, and some options. */
 export function Assistant() {
   useLanguage();
-  const state = useAssistantState();
+  const state = useQuery({ ...routeQuery('state'), refetchInterval: LOOK_MS }).data ?? null;
   const [file, setFile] = useState<FoundFile | null>(null);
-  const [opened, setOpened] = useState<Opened | null>(null);
+  const [opened, setOpened] = useState<OpenedFile | null>(null);
   const step = opened !== null ? 'options' : file !== null ? 'code' : 'file';
   const at = STEPS.indexOf(step) + 1;
   return (
@@ -54,26 +52,4 @@ export function Assistant() {
 function choose(next: Language): void {
   document.documentElement.lang = next;
   setLanguage(next);
-}
-
-/** What the main process has found; null before its first answer. */
-function useAssistantState(): AssistantState | null {
-  const [state, setState] = useState<AssistantState | null>(null);
-  useEffect(() => {
-    let gone = false;
-    let timer = 0;
-    const look = async () => {
-      // If a request fails, the next one may succeed.
-      const seen = await asked(window.assistant.state()).catch(() => null);
-      if (gone) return;
-      if (seen !== null) setState(seen);
-      timer = window.setTimeout(look, LOOK_MS);
-    };
-    void look();
-    return () => {
-      gone = true;
-      window.clearTimeout(timer);
-    };
-  }, []);
-  return state;
 }

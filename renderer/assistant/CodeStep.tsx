@@ -1,28 +1,22 @@
 import { type FormEvent, useState } from 'react';
-import type { AssistantResults, FoundFile } from '../../shared/assistant';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
+import type { FoundFile, OpenedFile } from '../../shared/assistant';
+import { useCall } from '../api/queries';
+import { FaultLine } from '../common/Fault';
 import { messages } from '../messages';
-import { asked } from './bridge';
 
 interface CodeStepProps {
   readonly file: FoundFile;
-  readonly onOpened: (opened: AssistantResults['assistant:open']) => void;
+  readonly onOpened: (opened: OpenedFile) => void;
   readonly onBack: () => void;
 }
 
 /** Asks for the code that opens the file. */
 export function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
   const [code, setCode] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [error, setError] = useState<Fault | null>(null);
+  const { mutate, isPending: busy, error } = useCall('open');
   const open = (event: FormEvent) => {
     event.preventDefault();
-    setBusy(true);
-    setError(null);
-    asked(window.assistant.open({ text: file.text, code })).then(onOpened, (why: unknown) => {
-      setBusy(false);
-      setError(faultOf(why));
-    });
+    mutate({ text: file.text, code }, { onSuccess: onOpened });
   };
   return (
     <form className="assistant-card" onSubmit={open}>

@@ -1,9 +1,9 @@
 import { FileKey2, FolderOpen } from 'lucide-react';
 import { type DragEvent, useState } from 'react';
 import type { AssistantState, FoundFile } from '../../shared/assistant';
+import { call } from '../api/call';
 import { type Fault, FaultLine, faultOf } from '../common/Fault';
 import { messages } from '../messages';
-import { asked } from './bridge';
 
 interface FileStepProps {
   readonly state: AssistantState | null;
@@ -18,7 +18,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
     setError(null);
     reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(faultOf(why)));
   };
-  const read = (text: string) => take(asked(window.assistant.read(text)));
+  const read = (text: string) => take(call('read', text));
   const drop = (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
@@ -61,7 +61,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
         onDrop={drop}
       >
         <p>{messages.assistant.drop}</p>
-        <button type="button" className="button" onClick={() => take(asked(window.assistant.choose()))}>
+        <button type="button" className="button" onClick={() => take(call('choose'))}>
           <FolderOpen aria-hidden="true" />
           {messages.assistant.choose}
         </button>

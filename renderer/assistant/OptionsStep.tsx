@@ -1,14 +1,14 @@
 import { type FormEvent, useState } from 'react';
-import type { AssistantResults, AssistantState } from '../../shared/assistant';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
+import type { AssistantState, OpenedFile } from '../../shared/assistant';
+import { useCall } from '../api/queries';
+import { FaultLine } from '../common/Fault';
 import { language, messages } from '../messages';
-import { asked } from './bridge';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';
 
 interface OptionsStepProps {
-  readonly opened: AssistantResults['assistant:open'];
+  readonly opened: OpenedFile;
   readonly printers: AssistantState['printers'];
   readonly onBack: () => void;
 }
@@ -19,27 +19,15 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
   const [kioskMode, setKioskMode] = useState(true);
   const [printsAtOnce, setPrintsAtOnce] = useState(true);
   const [startAtLogin, setStartAtLogin] = useState(true);
-  const [test, setTest] = useState<'idle' | 'sending' | 'sent'>('idle');
-  const [busy, setBusy] = useState(false);
-  const [error, setError] = useState<Fault | null>(null);
+  const test = useCall('testPrint');
+  const install = useCall('finish');
+  const busy = install.isPending || install.isSuccess;
   const named = printers.flatMap(({ name, label }) => (name === null ? [] : [{ name, label }]));
   const printer = chosen ?? printers.find(({ isDefault }) => isDefault)?.name ?? FOLDER;
-  const fail = (why: unknown) => {
-    setBusy(false);
-    setTest('idle');
-    setError(faultOf(why));
-  };
-  const tryPrinter = () => {
-    setError(null);
-    setTest('sending');
-    asked(window.assistant.testPrint(printer)).then(() => setTest('sent'), fail);
-  };
   const finish = (event: FormEvent) => {
     event.preventDefault();
-    setBusy(true);
-    setError(null);
     const choices = { kioskMode, printsAtOnce, startAtLogin, language: language(), printer: printer === FOLDER ? null : printer };
-    asked(window.assistant.finish(choices)).catch(fail);
+    install.mutate(choices);
   };
   return (
     <form className="assistant-card" onSubmit={finish}>
@@ -50,7 +38,7 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
           value={printer}
           onChange={(event) => {
             setChosen(event.target.value);
-            setTest('idle');
+            test.reset();
           }}
         >
           <option value={FOLDER}>{messages.assistant.folder}</option>
@@ -63,10 +51,10 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
       </label>
       {printer !== FOLDER && (
         <div className="assistant-test">
-          <button type="button" className="button" disabled={test === 'sending'} onClick={tryPrinter}>
-            {test === 'sending' ? messages.assistant.printing : messages.assistant.testPrint}
+          <button type="button" className="button" disabled={test.isPending} onClick={() => test.mutate(printer)}>
+            {test.isPending ? messages.assistant.printing : messages.assistant.testPrint}
           </button>
-          <p role="status">{test === 'sent' ? messages.assistant.tested : ''}</p>
+          <p role="status">{test.isSuccess ? messages.assistant.tested : ''}</p>
         </div>
       )}
       <label className="assistant-check">
@@ -81,7 +69,7 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
         <input type="checkbox" checked={startAtLogin} onChange={(event) => setStartAtLogin(event.target.checked)} />
         <span>{messages.assistant.startAtLogin}</span>
       </label>
-      <FaultLine fault={error} className="assistant-error" />
+      <FaultLine fault={install.error ?? test.error} className="assistant-error" />
       <div className="assistant-actions">
         <button type="button" className="button" disabled={busy} onClick={onBack}>
           {messages.assistant.back}

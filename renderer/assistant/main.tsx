@@ -1,20 +1,21 @@
+import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { queryClient } from '../api/queries';
+import { applySettings } from '../common/useSettings';
 import { ScreenKeyboard } from '../keyboard/ScreenKeyboard';
-import { LANGUAGES, setLanguage } from '../messages';
 import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
 import '../common/tokens.css';
 import '../common/base.css';
 import './assistant.css';
 
-const language = LANGUAGES.find((known) => navigator.language.startsWith(known)) ?? 'en';
-setLanguage(language);
-document.documentElement.lang = language;
-document.documentElement.dataset.theme = 'system';
+applySettings();
 createRoot(document.getElementById('root')!).render(
   <StrictMode>
-    <Assistant />
+    <QueryClientProvider client={queryClient}>
+      <Assistant />
+    </QueryClientProvider>
     <ScreenKeyboard />
   </StrictMode>,
 );

@@ -3,38 +3,34 @@ import type { ClerkView } from '../../shared/clerks';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { KioskView } from '../../shared/service';
+import { useAction } from '../api/useAction';
 import { Dialog, DialogActions } from '../common/Dialog';
-import type { Fault } from '../common/Fault';
 import { FaultLine } from '../common/Fault';
 import { PIN_DIGITS_MIN, PinField } from '../common/PinField';
 import { slugOf } from '../common/slug';
+import { toast } from '../common/Toast';
 import { messages } from '../messages';
 
 interface ClerkDialogProps {
   /** Null for a new clerk. */
   readonly clerk: ClerkView | null;
   readonly view: KioskView;
-  /** Resolves with null on success, else with the reason; `nobody` if nobody approved it. */
-  readonly onRun: (action: ClerkRequest['action'], name: string) => Promise<Fault | 'nobody' | null>;
   readonly onClose: () => void;
 }
 
 /** A clerk's name, permissions and PIN. */
-export function ClerkDialog({ clerk, view, onRun, onClose }: ClerkDialogProps) {
+export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [name, setName] = useState(clerk?.name ?? '');
   const [permissions, setPermissions] = useState<readonly Permission[]>(clerk?.permissions ?? ['sell', 'reprint', 'admit']);
   const [pin, setPin] = useState('');
   const [active, setActive] = useState(clerk?.active ?? true);
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const { run, busy, fault, dialog } = useAction(onClose);
   const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
   const ready = name.trim() !== '' && pinReady && !busy;
 
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready) return;
-    setBusy(true);
-    setSaid(null);
     const title = name.trim();
     const taken = [...view.desk.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
@@ -48,10 +44,9 @@ export function ClerkDialog({ clerk, view, onRun, onClose }: ClerkDialogProps) {
             active,
             ...(pin === '' ? {} : { pin }),
           };
-    const failure = await onRun(action, title);
-    setBusy(false);
-    if (failure === null) onClose();
-    else if (failure !== 'nobody') setSaid(failure);
+    if (!(await run({ op: 'clerk', action }))?.ok) return;
+    onClose();
+    toast(messages.clerks.saved(title));
   };
 
   return (
@@ -84,12 +79,13 @@ export function ClerkDialog({ clerk, view, onRun, onClose }: ClerkDialogProps) {
           </label>
         )}
       </form>
-      <FaultLine fault={said} />
+      <FaultLine fault={fault} />
       <DialogActions close={messages.events.cancel} onClose={onClose}>
         <button type="submit" form="clerk" className="button button-primary" disabled={!ready}>
           {messages.events.save}
         </button>
       </DialogActions>
+      {dialog}
     </Dialog>
   );
 }

@@ -1,25 +1,13 @@
 import { KeyRound, UserPlus, UserRound } from 'lucide-react';
 import { useState } from 'react';
 import type { ClerkView } from '../../shared/clerks';
-import type { ClerkRequest } from '../../shared/commands/clerk';
 import type { KioskView } from '../../shared/service';
-import { useApproved } from '../common/Approval';
-import { type Fault, refusalFault } from '../common/Fault';
-import { toast } from '../common/Toast';
 import { messages } from '../messages';
 import { ClerkDialog } from './ClerkDialog';
 
 /** The clerks of the site and their permissions. */
 export function ClerksScreen({ view }: { view: KioskView }) {
   const [editing, setEditing] = useState<ClerkView | 'new' | null>(null);
-  const approved = useApproved(view);
-  const run = async (action: ClerkRequest['action'], name: string): Promise<Fault | 'nobody' | null> => {
-    const answer = await approved.run({ op: 'clerk', action });
-    if (answer === null) return 'nobody';
-    if (!answer.ok) return refusalFault(answer);
-    toast(messages.clerks.saved(name));
-    return null;
-  };
   return (
     <div className="page clerks">
       <div className="page-head">
@@ -57,10 +45,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
           </li>
         ))}
       </ul>
-      {editing !== null && (
-        <ClerkDialog clerk={editing === 'new' ? null : editing} view={view} onRun={run} onClose={() => setEditing(null)} />
-      )}
-      {approved.dialog}
+      {editing !== null && <ClerkDialog clerk={editing === 'new' ? null : editing} view={view} onClose={() => setEditing(null)} />}
     </div>
   );
 }

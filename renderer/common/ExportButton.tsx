@@ -1,19 +1,19 @@
 import { FileDown, FileSpreadsheet, type LucideIcon } from 'lucide-react';
 import type { ExportQuery } from '../../shared/reports';
+import { call } from '../api/call';
 import { messages } from '../messages';
-import { bridge, unwrap } from './bridge';
 import { faultOf } from './Fault';
 import { toast } from './Toast';
 
 /** Writes a CSV file to the export folder. */
 export function CsvButton({ what }: { what: ExportQuery }) {
-  const save = () => unwrap(bridge.exportCsv(what)).then(({ file, rows }) => toast(messages.exports.savedRows(file, rows), file));
+  const save = () => call('exportCsv', what).then(({ file, rows }) => toast(messages.exports.savedRows(file, rows), file));
   return <ExportButton icon={FileSpreadsheet} label={messages.exports.csv} save={save} />;
 }
 
 /** Writes the printable part of the page as a PDF to the export folder. */
 export function PdfButton({ name }: { name: string }) {
-  const save = () => unwrap(bridge.pagePdf({ name })).then(({ file }) => toast(messages.exports.saved(file), file));
+  const save = () => call('exportPdf', name).then((file) => toast(messages.exports.saved(file), file));
   return <ExportButton icon={FileDown} label={messages.exports.pdf} save={save} />;
 }
 

@@ -51,13 +51,13 @@ export function FaultCode({ code }: { code: string }) {
 }
 
 /** An error in its own line. If the same error happens again, it is shown and read out again. */
-export function FaultLine({ fault, className = 'job job-bad' }: { fault: Fault | null; className?: string }) {
+export function FaultLine({ fault, className = 'job job-bad' }: { fault: Fault | Error | null; className?: string }) {
   const [shown, setShown] = useState({ fault, count: 0 });
   if (shown.fault !== fault) setShown({ fault, count: shown.count + 1 });
   if (fault === null) return null;
   return (
     <p key={shown.count} className={className} role="alert">
-      <FaultText fault={fault} />
+      <FaultText fault={fault instanceof Error ? faultOf(fault) : fault} />
     </p>
   );
 }

@@ -2,12 +2,11 @@ import { type FormEvent, useState } from 'react';
 import { MAX_REASON_LETTERS } from '../../shared/constants';
 import type { KioskView, SaleView } from '../../shared/service';
 import { refundOf } from '../../shared/takings';
+import { useAction } from '../api/useAction';
 import { messages } from '../messages';
-import { useApproved } from './Approval';
 import { isAlone } from './alone';
-import { bridge, unwrap } from './bridge';
 import { Dialog, DialogActions } from './Dialog';
-import { type Fault, FaultLine, refusalFault } from './Fault';
+import { FaultLine } from './Fault';
 import { money } from './format';
 import { NetworkDialog } from './NetworkDialog';
 import { severalEvents } from './orderText';
@@ -16,6 +15,7 @@ import { toast } from './Toast';
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
 interface VoidDialogProps {
+  /** The caller keeps it up to date. */
   readonly sale: SaleView;
   readonly view: KioskView;
   /** A reason to start with, if it is known. */
@@ -31,7 +31,7 @@ function paidBack(cash: number, card: number, currency: string): string {
 }
 
 /** What the clerk still has to do. */
-function refundedText(cash: number, card: number, currency: string): string {
+export function refundedText(cash: number, card: number, currency: string): string {
   return [
     messages.voiding.done,
     ...(cash > 0 ? [messages.voiding.giveBack(money(cash, currency))] : []),
@@ -40,16 +40,13 @@ function refundedText(cash: number, card: number, currency: string): string {
 }
 
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk may not do it alone. */
-export function VoidDialog({ sale: shown, view, reason: given = '', event: only, onClose }: VoidDialogProps) {
-  const [sale, setSale] = useState(shown);
+export function VoidDialog({ sale, view, reason: given = '', event: only, onClose }: VoidDialogProps) {
   const [reason, setReason] = useState(given);
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
   const tickets = ticketsLeft(sale);
   const [kept, setKept] = useState<ReadonlySet<string>>(
     () => new Set(only === undefined ? [] : tickets.filter(({ event }) => event !== only).map(({ key }) => key)),
   );
-  const approved = useApproved(view);
+  const { run, busy, fault, dialog } = useAction(onClose);
   const chosen = tickets.filter(({ key }) => !kept.has(key));
   const total = chosen.reduce((sum, { price }) => sum + price, 0);
   const left = tickets.reduce((sum, { price }) => sum + price, 0);
@@ -59,9 +56,7 @@ export function VoidDialog({ sale: shown, view, reason: given = '', event: only,
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready || busy) return;
-    setBusy(true);
-    setSaid(null);
-    const answer = await approved.run({
+    const answer = await run({
       op: 'void',
       sale: sale.sale,
       reason: reason.trim(),
@@ -70,21 +65,11 @@ export function VoidDialog({ sale: shown, view, reason: given = '', event: only,
       ...(used > 0 ? { manager: true } : {}),
       expects: { cash, card },
     });
-    setBusy(false);
-    if (answer === null) return;
-    if (answer.ok) {
-      onClose();
-      toast(refundedText(cash, card, view.site.currency));
-    } else {
-      setSaid(refusalFault(answer));
-      // Somebody may have changed the sale meanwhile.
-      unwrap(bridge.sale(sale.sale)).then(
-        (now) => setSale(now ?? sale),
-        () => undefined,
-      );
-    }
+    if (!answer?.ok) return;
+    onClose();
+    toast(refundedText(cash, card, view.site.currency));
   };
-  if (isAlone(view) && !busy && said === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
+  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <p>
@@ -109,14 +94,14 @@ export function VoidDialog({ sale: shown, view, reason: given = '', event: only,
           <span>{messages.voiding.words}</span>
           <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
         </label>
-        <FaultLine fault={said} />
+        <FaultLine fault={fault} />
       </form>
       <DialogActions close={messages.voiding.keep} onClose={onClose}>
         <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>
           {chosen.length === tickets.length ? messages.voiding.do : messages.voiding.some(chosen.length)}
         </button>
       </DialogActions>
-      {approved.dialog}
+      {dialog}
     </Dialog>
   );
 }

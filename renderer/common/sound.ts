@@ -1,4 +1,4 @@
-import { soundIsOn } from './useSettings';
+import { currentSettings } from './useSettings';
 
 /** Frequencies in Hz, one after another. Good news rises, a refusal falls, and a wrong ticket sounds an alarm. */
 const NOTES = { good: [660, 880], refused: [330, 220], wrongTicket: [620, 440, 620, 440] } as const;
@@ -9,7 +9,7 @@ let audio: AudioContext | null = null;
 
 /** Tells without a look at the screen how it went. */
 export function play(sound: keyof typeof NOTES): void {
-  if (!soundIsOn()) return;
+  if (!currentSettings().sound) return;
   audio ??= new AudioContext();
   for (const [index, frequency] of NOTES[sound].entries()) {
     const from = audio.currentTime + index * NOTE_S;

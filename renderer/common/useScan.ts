@@ -1,4 +1,4 @@
-import { bridge, unwrap } from './bridge';
+import { send } from '../api/call';
 import { useEffect } from './effects';
 import { isTicket, NO_SCAN, NOBODY, type Scan, scanned, typed } from './scanner';
 import { TAKES_SCANS } from './useScannerField';
@@ -55,7 +55,7 @@ export function catchScans(): void {
 async function deliver({ keys, text }: Scan): Promise<void> {
   if (handler === null || document.querySelector('dialog[open]') !== null) return;
   // The signature says which reading is right.
-  const byText = keys === text ? null : await unwrap(bridge.execute({ op: 'verify', code: text })).catch(() => null);
+  const byText = keys === text ? null : await send({ op: 'verify', code: text });
   handler?.(byText === null || (!byText.ok && byText.reason === 'bad_code') ? keys : text);
 }
 

@@ -1,5 +1,7 @@
 import { useCallback, useRef, useState } from 'react';
-import { bridge, unwrap } from '../common/bridge';
+import { call } from '../api/call';
+import { acknowledge } from '../api/useAction';
+import { useEffect } from '../common/effects';
 import { faultOf } from '../common/Fault';
 
 /** Most outputs on the screen. */
@@ -19,7 +21,14 @@ export interface ConsoleLog {
 }
 
 /** The console's commands and answers. They are kept while other screens are open, and several may run at once. */
-export function useConsole(): ConsoleLog {
+export function useConsole(visible: boolean): ConsoleLog {
+  const isVisible = useRef(visible);
+  useEffect(() => {
+    isVisible.current = visible;
+    return () => {
+      isVisible.current = false;
+    };
+  }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   const counter = useRef(0);
   const run = useCallback((line: string) => {
@@ -28,8 +37,12 @@ export function useConsole(): ConsoleLog {
     const end = (text: string, ok: boolean) =>
       setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, text, ok } : entry)));
     setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-OUTPUTS_MAX));
-    unwrap(bridge.console(line)).then(
-      ({ text, ok }) => end(text, ok),
+    call('console', line).then(
+      ({ text, ok, requestId }) => {
+        end(text, ok);
+        // Otherwise the outcome appears under Messages.
+        if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
+      },
       (error: unknown) => end(faultOf(error).words(), false),
     );
   }, []);

@@ -1,14 +1,15 @@
 import { CalendarX, Plus, X } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { EventState } from '../../shared/answers';
-import type { EventAction } from '../../shared/commands/event';
 import { byDate } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
+import { useAction } from '../api/useAction';
 import { DateField } from '../common/DateField';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultLine, slip } from '../common/Fault';
+import { FaultLine, slip } from '../common/Fault';
 import { decimalComma } from '../common/format';
 import { siteTime } from '../common/siteTime';
+import { toast } from '../common/Toast';
 import { messages } from '../messages';
 import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, newFormLike, type TIMES } from './eventForm';
 
@@ -16,26 +17,23 @@ interface EventDialogProps {
   /** Null for a new event. */
   readonly event: EventState | null;
   readonly view: KioskView;
-  /** Resolves with null on success, else with the reason; `nobody` if nobody approved it. */
-  readonly onRun: (action: EventAction, done: string) => Promise<Fault | 'nobody' | null>;
   /** The event is to be cancelled. */
   readonly onCancel: (event: EventState) => void;
   readonly onClose: () => void;
 }
 
 /** Name, time, capacity and prices of an event. All changes are saved as one log entry. */
-export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDialogProps) {
+export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   const [form, setForm] = useState<EventForm>(() =>
     event === null
       ? newFormLike(formOf(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma()))
       : formOf(event, view.site, decimalComma()),
   );
-  const [said, setSaid] = useState<Fault | null>(null);
-  const [busy, setBusy] = useState(false);
+  const { run, busy, fault, setFault, dialog } = useAction(onClose);
   const set = (part: Partial<EventForm>) => {
     setForm((old) => ({ ...old, ...part }));
-    setSaid(null);
+    setFault(null);
   };
   const setCategory = (key: number, part: Partial<CategoryForm>) =>
     set({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...part } : category)) });
@@ -54,15 +52,12 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
     );
     if (!result.ok) {
       const { mistake } = result;
-      return setSaid(slip(() => messages.events.mistakes[mistake]));
+      return setFault(slip(() => messages.events.mistakes[mistake]));
     }
     if (result.action === null) return onClose();
-    setBusy(true);
-    setSaid(null);
-    const failure = await onRun(result.action, messages.events.saved(form.name.trim()));
-    setBusy(false);
-    if (failure === null) onClose();
-    else if (failure !== 'nobody') setSaid(failure);
+    if (!(await run({ op: 'event', action: result.action }))?.ok) return;
+    onClose();
+    toast(messages.events.saved(form.name.trim()));
   };
 
   return (
@@ -182,13 +177,14 @@ export function EventDialog({ event, view, onRun, onCancel, onClose }: EventDial
           </button>
         )}
       </form>
-      <FaultLine fault={said} />
+      <FaultLine fault={fault} />
       <DialogActions close={messages.events.cancel} onClose={onClose}>
         <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
         <button type="submit" form="event" className="button button-primary" disabled={busy}>
           {messages.events.save}
         </button>
       </DialogActions>
+      {dialog}
     </Dialog>
   );
 }

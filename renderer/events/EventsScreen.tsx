@@ -5,9 +5,9 @@ import type { EventAction } from '../../shared/commands/event';
 import { heldIn } from '../../shared/holds';
 import { byDate, isOver, type Phase, phaseOf } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
-import { useApproved } from '../common/Approval';
+import { useAction } from '../api/useAction';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, refusalFault } from '../common/Fault';
+import { refusalFault } from '../common/Fault';
 import { fullDate, money, number } from '../common/format';
 import { stockOf } from '../common/stock';
 import { toast } from '../common/Toast';
@@ -21,20 +21,11 @@ const MS_PER_MINUTE = 60_000;
 export function EventsScreen({ view }: { view: KioskView }) {
   const [editing, setEditing] = useState<EventState | 'new' | null>(null);
   const [ending, setEnding] = useState<Ending | null>(null);
-  const approved = useApproved(view);
+  const change = useAction();
   const now = useNow(MS_PER_MINUTE);
-  const run = async (action: EventAction, done: string): Promise<Fault | 'nobody' | null> => {
-    const answer = await approved.run({ op: 'event', action });
-    if (answer === null) return 'nobody';
-    if (answer.ok) {
-      toast(done);
-      return null;
-    }
-    return refusalFault(answer);
-  };
-  const open = async (event: EventState) => {
-    const failure = await run({ kind: 'open', event: event.id }, messages.events.opened(event.name));
-    if (failure !== null && failure !== 'nobody') toast(failure);
+  const run = async (action: EventAction, done: string) => {
+    const response = await change.run({ op: 'event', action });
+    if (response !== null) toast(response.ok ? done : refusalFault(response));
   };
   const events = byDate(view.events, now);
   const coming = events.filter((event) => !isOver(event, now));
@@ -48,7 +39,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
         view={view}
         onEdit={() => setEditing(event)}
         onClose={() => setEnding({ kind: 'close', event })}
-        onOpen={() => void open(event)}
+        onOpen={() => void run({ kind: 'open', event: event.id }, messages.events.opened(event.name))}
       />
     ));
   return (
@@ -79,7 +70,6 @@ export function EventsScreen({ view }: { view: KioskView }) {
         <EventDialog
           event={editing === 'new' ? null : editing}
           view={view}
-          onRun={run}
           onCancel={(event) => {
             setEditing(null);
             setEnding({ kind: 'cancel', event });
@@ -95,13 +85,11 @@ export function EventsScreen({ view }: { view: KioskView }) {
             const { kind, event } = ending;
             setEnding(null);
             const done = kind === 'close' ? messages.events.closed(event.name) : messages.events.cancelled(event.name);
-            void run({ kind, event: event.id }, done).then((failure) => {
-              if (failure !== null && failure !== 'nobody') toast(failure);
-            });
+            void run({ kind, event: event.id }, done);
           }}
         />
       )}
-      {approved.dialog}
+      {change.dialog}
     </div>
   );
 }

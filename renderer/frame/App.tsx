@@ -1,22 +1,25 @@
+import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useRef, useState } from 'react';
+import { allows, PRINT_ACCESS } from '../../shared/access';
 import { isOnItsWay, type PrintChoice } from '../../shared/printing';
+import { said } from '../../shared/said';
 import type { KioskView } from '../../shared/service';
-import { eventsHere } from '../common/alone';
-import { bridge, unwrap } from '../common/bridge';
+import { call } from '../api/call';
+import { routeQuery, sessionKey } from '../api/queries';
+import { eventsHere, leftHere } from '../common/alone';
 import { useEffect } from '../common/effects';
-import { FaultCode, ThisKiosk } from '../common/Fault';
-import { Toast } from '../common/Toast';
+import { FaultCode, faultOf, faultOfSaid, ThisKiosk } from '../common/Fault';
+import { Toast, toast } from '../common/Toast';
 import { useSettings } from '../common/useSettings';
 import { useConsole } from '../console/useConsole';
-import { useNews } from '../kiosks/news';
+import { type News, useNews } from '../kiosks/news';
 import { useChange, whyBlocked } from '../kiosks/useChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
-import { useOpenSales } from '../open-sales/useOpenSales';
+import { useMessagesDialog, useOpenSales } from '../open-sales/useOpenSales';
 import { PrintDialog } from '../printing/PrintDialog';
 import { printProgress } from '../printing/printStage';
-import { usePrintQueue } from '../printing/usePrintQueue';
 import { SellScreen } from '../sell/SellScreen';
 import { useOrder } from '../sell/useOrder';
 import { useSale } from '../sell/useSale';
@@ -31,7 +34,6 @@ import { NoticeRows } from './Notices';
 import { isNew, type NoticeItem, openNotices, stateNotices, unprintableNotices } from './notices';
 import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';
-import { useKioskView } from './useKioskView';
 import { useReportNotices } from './useReportNotices';
 import { useTouchManners } from './useTouchManners';
 
@@ -39,10 +41,13 @@ const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except the first one. */
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
 
-/** @param first the kiosk's state when the page was loaded; null if it was not available */
-export function App({ first }: { first: KioskView | null }) {
+/** How often the page asks why the kiosk can't start. */
+const RETRY_MS = 1_000;
+
+export function App() {
   useLanguage();
-  const { view, error } = useKioskView(first);
+  const { data: view = null, failureReason } = useQuery({ ...routeQuery('view'), retry: true, retryDelay: RETRY_MS });
+  const error = failureReason && faultOf(failureReason);
   if (view !== null)
     return (
       <ThisKiosk.Provider value={view.kiosk.id}>
@@ -61,30 +66,91 @@ export function App({ first }: { first: KioskView | null }) {
   return <Notice kind="loading" title={messages.state.loading} />;
 }
 
-/** The whole window. Sales and changes in progress are kept here while another screen is open. */
+/** The whole window. Nothing of one session stays in the page for the next, apart from the choice of screen. */
 function Kiosk({ view }: { view: KioskView }) {
-  const [wanted, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
-  const [printing, setPrinting] = useState<string | null>(null);
-  const [looking, setLooking] = useState(false);
+  const [screen, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
   const [settingUp, setSettingUp] = useState(false);
-  const [{ lockMinutes, printsAtOnce }] = useSettings();
+  const [{ lockMinutes }] = useSettings();
+  const news = useNews(view);
+  const reports = useReportNotices(view.reserve?.reported ?? null);
+  const till = useQuery({ ...routeQuery('till'), enabled: allows(view.desk, ['sell']) });
+  // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
+  useAutoLock(lockMinutes, view.desk.state === 'signed_in' && !view.desk.demo);
+  useTouchManners();
+  return (
+    <div className="frame">
+      {allows(view.desk, 'clerk') ? (
+        !till.isLoading && (
+          <Counter
+            key={sessionKey(view)}
+            view={view}
+            wanted={screen}
+            news={news}
+            reports={reports}
+            setScreen={setScreen}
+            onSetUp={() => setSettingUp(true)}
+          />
+        )
+      ) : (
+        <SignedOut key={sessionKey(view)} view={view} />
+      )}
+      {settingUp && <SetUpDialog onClose={() => setSettingUp(false)} />}
+    </div>
+  );
+}
+
+function isDisconnected({ connection }: KioskView): boolean {
+  return connection !== 'selling' && connection !== 'starting';
+}
+
+function SignedOut({ view }: { view: KioskView }) {
+  const [looking, setLooking] = useState(false);
+  const notices = stateNotices(view, useFreshness(isDisconnected(view)), null);
+  return (
+    <div className="stage">
+      <Header view={view} left={leftHere(view)} notices={notices} onLook={() => setLooking(true)} />
+      <main className="screen">
+        <SignInScreen view={view} />
+      </main>
+      {looking && (
+        <OpenSalesDialog open={null} view={view} onPrint={() => undefined} onClose={() => setLooking(false)}>
+          <NoticeRows notices={notices} onDone={() => setLooking(false)} />
+        </OpenSalesDialog>
+      )}
+    </div>
+  );
+}
+
+interface CounterProps {
+  readonly view: KioskView;
+  /** The screen to show, if this clerk may use it. */
+  readonly wanted: Screen;
+  readonly news: readonly News[];
+  readonly reports: readonly NoticeItem[];
+  readonly setScreen: (screen: Screen) => void;
+  readonly onSetUp: () => void;
+}
+
+/** What a signed-in clerk sees. Sales and changes in progress are kept here while another screen is open. */
+function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterProps) {
+  const screens = screensFor(view.desk);
+  const screen = screens.includes(wanted) ? wanted : screens[0];
+  const mayPrint = allows(view.desk, PRINT_ACCESS);
+  const [printing, setPrinting] = useState<string | null>(null);
+  const onPrint = mayPrint ? setPrinting : () => toast(faultOfSaid(said('no_permission')));
+  const [{ printsAtOnce }] = useSettings();
   const order = useOrder(eventsHere(view));
-  const queue = usePrintQueue();
-  const sale = useSale(view, order.cart.length > 0, queue?.version);
+  const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
+  const sale = useSale(view, order.cart.length > 0);
   const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   /** The last sale whose tickets have reached the print queue, or could not. */
   const [queued, setQueued] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
-  const open = useOpenSales('pending' in sale.state ? sale.state.pending.id : null, printing ?? (underWay ? soldNow : null), sale.leftOpen);
-  const reports = useReportNotices(view.reserve?.reported ?? null);
-  const change = useChange(view.kiosk.id);
-  const news = useNews(view);
-  const consoleLog = useConsole();
-  const { state } = view.desk;
-  // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
-  useAutoLock(lockMinutes, state === 'signed_in' && !view.desk.demo);
-  useTouchManners();
+  const open = useOpenSales(mayPrint, printing ?? (underWay ? soldNow : null));
+  const [looking, setLooking] = useMessagesDialog(open.actions);
+  const change = useChange(screen === 'kiosks');
+  const consoleLog = useConsole(screen === 'console');
   /** Where a sale prints at once; undefined if the clerk is asked first. */
   const printer = useRef<PrintChoice>(undefined);
   printer.current = printsAtOnce ? queue?.choice : undefined;
@@ -94,7 +160,7 @@ function Kiosk({ view }: { view: KioskView }) {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const print = () => {
       const { current } = printer;
-      const asked = current === undefined ? Promise.reject() : unwrap(bridge.print({ sale: soldNow, ...current }));
+      const asked = current === undefined ? Promise.reject() : call('print', { sale: soldNow, ...current });
       // Without a printer, or if that fails, the dialog shows the tickets.
       asked.catch(() => setPrinting(soldNow)).finally(() => setQueued(soldNow));
     };
@@ -115,37 +181,34 @@ function Kiosk({ view }: { view: KioskView }) {
     return () => cancelIdleCallback(idle);
   }, [selling]);
 
-  const screens = screensFor(view.desk);
-  const screen = screens.includes(wanted) ? wanted : 'sell';
-  const fresh = useFreshness(screen === 'log' || (view.connection !== 'selling' && view.connection !== 'starting'));
-  const inside = state === 'signed_in' || state === 'set_up';
+  const fresh = useFreshness(screen === 'log' || isDisconnected(view));
   const readmit = (kiosk: number) => {
     setScreen('kiosks');
     change.run({ op: 'change', change: 'readmit', kiosk });
   };
   const notices: readonly NoticeItem[] = [
-    ...stateNotices(view, fresh, whyBlocked(view, change) !== null, readmit),
-    ...(inside ? [...reports, ...unprintableNotices(view, queue?.jobs ?? []), ...openNotices(open)] : []),
+    ...stateNotices(view, fresh, screens.includes('kiosks') && whyBlocked(view, change) === null ? readmit : null),
+    ...reports,
+    ...unprintableNotices(view, queue?.jobs ?? []),
+    ...openNotices(open),
     ...(isNew(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (
-    <div className="frame">
-      {inside && (
-        <Rail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
-          <LeaveButton view={view} className="tab" />
-        </Rail>
-      )}
+    <>
+      <Rail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
+        <LeaveButton view={view} className="tab" />
+      </Rail>
       <div className="stage">
         <Header
           view={view}
           left={order.event?.open ? order.event.remaining : 0}
           notices={notices}
           onLook={() => setLooking(true)}
-          onSetUp={() => setSettingUp(true)}
+          onSetUp={onSetUp}
           onShift={() => setScreen('shift')}
         />
         <main className="screen">
-          {inside ? (
+          {screen !== undefined ? (
             <Suspense>
               {screen === 'sell' ? (
                 <SellScreen
@@ -153,7 +216,7 @@ function Kiosk({ view }: { view: KioskView }) {
                   order={order}
                   sale={sale}
                   printing={sale.state.kind === 'sold' ? printProgress(jobs, sale.state.sold.tickets.length, underWay) : 'notPrinted'}
-                  onPrint={setPrinting}
+                  onPrint={onPrint}
                 />
               ) : (
                 <OtherScreen
@@ -162,7 +225,7 @@ function Kiosk({ view }: { view: KioskView }) {
                   fresh={fresh}
                   queue={queue}
                   open={open}
-                  onPrint={setPrinting}
+                  onPrint={onPrint}
                   change={change}
                   news={news}
                   consoleLog={consoleLog}
@@ -174,21 +237,23 @@ function Kiosk({ view }: { view: KioskView }) {
               )}
             </Suspense>
           ) : (
-            <SignInScreen view={view} key={state} />
+            <p className="empty">{messages.state.noScreens}</p>
           )}
-          <Toast key={`${state} ${screen}`} />
+          <Toast key={screen} />
         </main>
-        {view.desk.demo && inside && screens.includes('kiosks') && <DemoBar view={view} screen={screen} onScreen={setScreen} />}
+        {view.desk.demo && screen !== undefined && screens.includes('kiosks') && (
+          <DemoBar view={view} screen={screen} onScreen={setScreen} />
+        )}
       </div>
-      {settingUp && <SetUpDialog onClose={() => setSettingUp(false)} />}
+      {sale.dialog}
       {looking && (
-        <OpenSalesDialog open={inside ? open : null} view={view} onPrint={setPrinting} onClose={() => setLooking(false)}>
-          <NoticeRows notices={notices} onDone={() => setLooking(false)} />
+        <OpenSalesDialog open={open} view={view} onPrint={onPrint} onClose={() => setLooking(false)}>
+          <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setLooking(false)} />
         </OpenSalesDialog>
       )}
-      {inside && printing !== null && queue !== null && (
+      {printing !== null && queue !== null && (
         <PrintDialog key={printing} sale={printing} queue={queue} onClose={() => setPrinting(null)} />
       )}
-    </div>
+    </>
   );
 }

@@ -1,8 +1,9 @@
 import { Banknote, Lock, LogOut, Settings2 } from 'lucide-react';
 import type { KioskView } from '../../shared/service';
-import { bridge } from '../common/bridge';
+import { notify } from '../api/call';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { messages } from '../messages';
+import { screensFor } from './screens';
 
 interface ClerkMenuProps {
   readonly view: KioskView;
@@ -20,23 +21,25 @@ export function ClerkMenu({ view: { desk }, onShift, onSettings, onClose }: Cler
   return (
     <Dialog title={desk.state === 'signed_in' && desk.clerk !== null ? desk.clerk.name : messages.clerkMenu.title} onClose={onClose}>
       <div className="menu">
-        <button type="button" className="menu-item" onClick={leave(onShift)}>
-          <Banknote aria-hidden="true" />
-          <span className="row-text">
-            <strong>{messages.clerkMenu.toShift}</strong>
-            <span>{desk.shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(desk.shift.shift)}</span>
-          </span>
-        </button>
+        {screensFor(desk).includes('shift') && (
+          <button type="button" className="menu-item" onClick={leave(onShift)}>
+            <Banknote aria-hidden="true" />
+            <span className="row-text">
+              <strong>{messages.clerkMenu.toShift}</strong>
+              <span>{desk.shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(desk.shift.shift)}</span>
+            </span>
+          </button>
+        )}
         {desk.state === 'signed_in' && (
           <>
-            <button type="button" className="menu-item" onClick={leave(() => void bridge.lock())}>
+            <button type="button" className="menu-item" onClick={leave(() => notify('lock'))}>
               <Lock aria-hidden="true" />
               <span className="row-text">
                 <strong>{messages.clerkMenu.lock}</strong>
                 <span>{messages.clerkMenu.lockHint}</span>
               </span>
             </button>
-            <button type="button" className="menu-item" onClick={leave(() => void bridge.signOut())}>
+            <button type="button" className="menu-item" onClick={leave(() => notify('signOut'))}>
               <LogOut aria-hidden="true" />
               <span className="row-text">
                 <strong>{messages.clerkMenu.signOut}</strong>

@@ -1,10 +1,10 @@
 import { CirclePlus, type LucideIcon, RotateCw, ScrollText, Ticket, Zap } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/service';
-import { bridge } from '../common/bridge';
+import { notify } from '../api/call';
+import { windowMode } from '../api/queries';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { toast } from '../common/Toast';
-import { windowMode } from '../common/windowMode';
 import { isMember } from '../kiosks/standing';
 import { messages } from '../messages';
 import type { Screen } from './screens';
@@ -43,14 +43,14 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           icon={RotateCw}
           name={demo.restart}
           hint={down === undefined ? demo.allRunning : demo.kiosk(down.id)}
-          onClick={down && (() => void bridge.startKiosk(down.id))}
+          onClick={down && (() => notify('startKiosk', down.id))}
         />
       )}
       {crashing && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setCrashing(false)}>
           <p>{demo.crashText}</p>
           <DialogActions close={messages.kiosks.cancel} onClose={() => setCrashing(false)}>
-            <button type="button" className="button button-danger" onClick={() => void bridge.execute({ op: 'exit' })}>
+            <button type="button" className="button button-danger" onClick={() => notify('execute', { op: 'exit' })}>
               {demo.crash.name}
             </button>
           </DialogActions>

@@ -1,5 +1,6 @@
 import { Settings2, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
+import { allows } from '../../shared/access';
 import type { KioskView } from '../../shared/service';
 import { clockTime } from '../common/format';
 import { useNow } from '../common/useNow';
@@ -19,8 +20,8 @@ interface HeaderProps {
   readonly left: number;
   readonly notices: readonly NoticeItem[];
   readonly onLook: () => void;
-  readonly onSetUp: () => void;
-  readonly onShift: () => void;
+  readonly onSetUp?: () => void;
+  readonly onShift?: () => void;
 }
 
 /** Always visible: the kiosk, its messages, the clerk, and whether the kiosk can sell. */
@@ -66,8 +67,10 @@ export function Header({ view, left, notices, onLook, onSetUp, onShift }: Header
           <Settings2 aria-hidden="true" />
         </button>
       )}
-      {open === 'clerk' && inside && <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />}
-      {open === 'settings' && <SettingsDialog onClose={close} />}
+      {open === 'clerk' && inside && onShift && (
+        <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />
+      )}
+      {open === 'settings' && <SettingsDialog signedIn={allows(view.desk, 'clerk')} onClose={close} />}
     </header>
   );
 }

@@ -1,4 +1,5 @@
 import { type ComponentProps, lazy } from 'react';
+import type { PrintQueueView } from '../../shared/printing';
 import type { KioskView } from '../../shared/service';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleLog } from '../console/useConsole';
@@ -12,7 +13,6 @@ import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { OpenSales } from '../open-sales/useOpenSales';
 import { PrintingScreen } from '../printing/PrintingScreen';
-import type { usePrintQueue } from '../printing/usePrintQueue';
 import { ReportsScreen } from '../reports/ReportsScreen';
 import { SalesScreen } from '../sales/SalesScreen';
 import { ShiftScreen } from '../shift/ShiftScreen';
@@ -25,7 +25,7 @@ interface OtherScreenProps {
   readonly screen: Exclude<Screen, 'sell'>;
   readonly view: KioskView;
   readonly fresh: Freshness | null;
-  readonly queue: ReturnType<typeof usePrintQueue>;
+  readonly queue: PrintQueueView | null;
   readonly open: OpenSales;
   readonly change: ChangeWork;
   readonly news: readonly News[];

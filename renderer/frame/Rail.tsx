@@ -35,7 +35,7 @@ const ICONS: Readonly<Record<Screen, typeof Ticket>> = {
 interface RailProps {
   readonly kiosk: number;
   readonly screens: readonly Screen[];
-  readonly screen: Screen;
+  readonly screen: Screen | undefined;
   readonly onScreen: (screen: Screen) => void;
   /** Below the screens. */
   readonly children: ReactNode;

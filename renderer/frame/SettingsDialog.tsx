@@ -6,8 +6,8 @@ import { LANGUAGES, language, messages } from '../messages';
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
-/** Language, theme, automatic lock and sounds. */
-export function SettingsDialog({ onClose }: { onClose: () => void }) {
+/** Language and theme. A clerk also sets the automatic lock and the sounds. */
+export function SettingsDialog({ signedIn, onClose }: { signedIn: boolean; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, change] = useSettings();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
@@ -23,18 +23,22 @@ export function SettingsDialog({ onClose }: { onClose: () => void }) {
         options={THEMES.map((value) => ({ value, label: messages.theme[value] }))}
         onChange={(next) => change({ theme: next })}
       />
-      <Segmented
-        label={messages.settings.lock}
-        value={String(lockMinutes)}
-        options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
-        onChange={(next) => change({ lockMinutes: Number(next) })}
-      />
-      <Segmented
-        label={messages.settings.sound}
-        value={sound ? 'on' : 'off'}
-        options={(['on', 'off'] as const).map((value) => ({ value, label: messages.settings.sounds[value] }))}
-        onChange={(next) => change({ sound: next === 'on' })}
-      />
+      {signedIn && (
+        <>
+          <Segmented
+            label={messages.settings.lock}
+            value={String(lockMinutes)}
+            options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
+            onChange={(next) => change({ lockMinutes: Number(next) })}
+          />
+          <Segmented
+            label={messages.settings.sound}
+            value={sound ? 'on' : 'off'}
+            options={(['on', 'off'] as const).map((value) => ({ value, label: messages.settings.sounds[value] }))}
+            onChange={(next) => change({ sound: next === 'on' })}
+          />
+        </>
+      )}
       <div className="dialog-actions">
         <button type="button" className="button button-primary" onClick={onClose}>
           {messages.settings.close}

@@ -1,13 +1,12 @@
+import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { bridge, unwrap } from '../common/bridge';
+import { cached, followKiosk, PRELOADED, queryClient, routeQuery } from '../api/queries';
 import { ThisKiosk } from '../common/Fault';
 import { catchScans } from '../common/useScan';
-import { loadSettings, speakSystemLanguage } from '../common/useSettings';
-import { loadWindowMode } from '../common/windowMode';
+import { applySettings } from '../common/useSettings';
 import { ScreenKeyboard } from '../keyboard/ScreenKeyboard';
 import { messages } from '../messages';
-import { loadTill } from '../sell/tillMemory';
 import { App } from './App';
 import { CrashScreen } from './CrashScreen';
 import { Notice } from './Notice';
@@ -39,21 +38,25 @@ import './print.css';
 const LOADING_AFTER_MS = 400;
 
 async function start(): Promise<void> {
-  speakSystemLanguage();
+  applySettings();
   const root = createRoot(document.getElementById('root')!);
   // Without the preload script the page can't do anything.
   if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
   // Text would move if the font came after it.
   const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
-  const [first] = await Promise.all([unwrap(bridge.view()).catch(() => null), loadSettings(), loadTill(), loadWindowMode(), font]);
+  followKiosk();
+  await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), font]);
+  applySettings();
   clearTimeout(loading);
   catchScans();
   root.render(
     <StrictMode>
-      <ThisKiosk.Provider value={first?.kiosk.id ?? null}>
+      <ThisKiosk.Provider value={cached('view')?.kiosk.id ?? null}>
         <CrashScreen>
-          <App first={first} />
+          <QueryClientProvider client={queryClient}>
+            <App />
+          </QueryClientProvider>
           <ScreenKeyboard />
         </CrashScreen>
       </ThisKiosk.Provider>

@@ -27,13 +27,8 @@ export function isNew({ desk, applied }: KioskView): boolean {
   return desk.state === 'set_up' && applied > 0;
 }
 
-/** Why this kiosk does not sell or vote, the most important reason first. @param blocked no membership change is possible now */
-export function stateNotices(
-  view: KioskView,
-  fresh: Freshness | null,
-  blocked: boolean,
-  onReadmit: (kiosk: number) => void,
-): readonly NoticeItem[] {
+/** Why this kiosk does not sell or vote, the most important reason first. @param onReadmit null if that is not possible now */
+export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit: ((kiosk: number) => void) | null): readonly NoticeItem[] {
   const why = view.why === null ? null : messages.why(view.why, view.kiosk.id);
   const starting = view.connection === 'starting';
   if (view.problem !== null) {
@@ -60,7 +55,7 @@ export function stateNotices(
         kind: 'waiting',
         title: self ? messages.state.estranged : messages.state.lost(id),
         text: self ? messages.state.estrangedText : messages.state.lostText,
-        action: { label: messages.kiosks.readmitThis(id), run: () => onReadmit(id), disabled: blocked },
+        action: { label: messages.kiosks.readmitThis(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
       });
   const { state, expiresAt } = view.certificate;
   if (state !== 'good')
@@ -106,12 +101,12 @@ export function notesText(notes: readonly Note[]): string {
   return sentences.join(' ');
 }
 
-/** How many sales are not finished, in one line. */
-export function openNotices({ asked, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
-  const checking = asked.filter(({ state }) => state.kind === 'checking' || state.kind === 'cancelling').length;
+/** How many actions and sales are not finished, in one line. */
+export function openNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
+  const checking = actions.filter(({ response }) => response === null).length;
   const counts = [
     [checking, messages.open.checking],
-    [asked.length - checking, messages.open.answered],
+    [actions.length - checking, messages.open.answered],
     [unprinted.length, messages.open.unprinted],
     [elsewhere.filter((sale) => sale.away).length, messages.open.elsewhere],
   ] as const;

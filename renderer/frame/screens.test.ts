@@ -6,9 +6,15 @@ const clerk = { id: 'ann', name: 'Ann', active: true };
 
 describe('screens', () => {
   it('are only shown if the clerk may use them', () => {
-    expect(screensFor({ clerk: { ...clerk, permissions: ['sell'] } })).toEqual(['sell', 'holds', 'sales', 'printing', 'shift']);
-    expect(screensFor({ clerk: { ...clerk, permissions: ['sell', 'admit'] } })).toContain('gate');
-    expect(screensFor({ clerk: { ...clerk, permissions: [...PERMISSIONS] } })).toEqual(SCREENS);
-    expect(screensFor({ clerk: null })).toEqual(['sell', 'holds', 'sales', 'printing', 'shift']);
+    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: ['sell'] } })).toEqual([
+      'sell',
+      'holds',
+      'sales',
+      'printing',
+      'shift',
+    ]);
+    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: ['admit'] } })).toEqual(['gate']);
+    expect(screensFor({ state: 'signed_in', clerk: { ...clerk, permissions: [...PERMISSIONS] } })).toEqual(SCREENS);
+    expect(screensFor({ state: 'locked', clerk: { ...clerk, permissions: PERMISSIONS } })).toEqual([]);
   });
 });

@@ -1,37 +1,26 @@
-import type { Permission } from '../../shared/constants';
+import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/access';
 import type { SessionView } from '../../shared/session';
 
-export const SCREENS = [
-  'sell',
-  'holds',
-  'sales',
-  'printing',
-  'gate',
-  'shift',
-  'reports',
-  'events',
-  'clerks',
-  'kiosks',
-  'log',
-  'console',
-] as const;
-export type Screen = (typeof SCREENS)[number];
+/** The screens in their order, and who sees each. The main process checks every call nevertheless. */
+const ACCESS = {
+  sell: ['sell'],
+  holds: ['sell'],
+  sales: SALES_ACCESS,
+  printing: PRINT_ACCESS,
+  gate: ['admit'],
+  shift: ['sell', 'reports'],
+  reports: ['reports'],
+  events: ['events'],
+  clerks: ['clerks'],
+  kiosks: ['kiosks'],
+  log: ['kiosks'],
+  console: ['kiosks'],
+} as const satisfies Record<string, Access>;
 
-/** The permission that each screen needs. Screens without one are for everybody. */
-const NEEDED: Partial<Readonly<Record<Screen, Permission>>> = {
-  gate: 'admit',
-  reports: 'reports',
-  events: 'events',
-  clerks: 'clerks',
-  kiosks: 'kiosks',
-  log: 'kiosks',
-  console: 'kiosks',
-};
+export type Screen = keyof typeof ACCESS;
+export const SCREENS = Object.keys(ACCESS) as readonly Screen[];
 
-/** The screens that this clerk can see. */
-export function screensFor({ clerk }: Pick<SessionView, 'clerk'>): readonly Screen[] {
-  return SCREENS.filter((screen) => {
-    const needed = NEEDED[screen];
-    return needed === undefined || clerk?.permissions.includes(needed) === true;
-  });
+/** The screens that the clerk at the window may use. */
+export function screensFor(session: Pick<SessionView, 'state' | 'clerk'>): readonly Screen[] {
+  return SCREENS.filter((screen) => allows(session, ACCESS[screen]));
 }

@@ -4,8 +4,8 @@ import type { Answer } from '../../shared/answers';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LETTERS_MAX } from '../../shared/constants';
 import type { KioskView } from '../../shared/service';
-import { failed, useApproved } from '../common/Approval';
-import { bridge, unwrap } from '../common/bridge';
+import { send } from '../api/call';
+import { useAction } from '../api/useAction';
 import { clockTime } from '../common/format';
 import { Segmented } from '../common/Segmented';
 import { siteTime } from '../common/siteTime';
@@ -35,11 +35,10 @@ interface Scan {
 export function GateScreen({ view }: { view: KioskView }) {
   const [wanted, setMode] = useState<Mode>('in');
   const [code, setCode] = useState('');
-  const [waiting, setWaiting] = useState(0);
   const [scans, setScans] = useState<readonly Scan[]>([]);
   const [settings, setSettings] = useSettings();
   const events = useGateEvents(view, settings.gate);
-  const approved = useApproved(view);
+  const action = useAction();
   const field = useRef<HTMLInputElement>(null);
   const counter = useRef(0);
   useScannerField(field);
@@ -62,12 +61,10 @@ export function GateScreen({ view }: { view: KioskView }) {
     setScans((old) => [{ key, at: siteTime(), code: read, answer }, ...old].slice(0, HISTORY + 1));
   };
   const scan = async (read: string) => {
-    const request =
-      mode === 'verify' ? ({ op: mode, code: read, ...gate } as const) : ({ op: 'admit', action: mode, code: read, ...gate } as const);
-    setWaiting((n) => n + 1);
-    const answer = await unwrap(bridge.execute(request)).catch((error: unknown) => failed(request, error));
-    setWaiting((n) => n - 1);
-    show(read, answer);
+    if (mode === 'verify') action.detach();
+    const ticket = { code: read, ...gate };
+    const answer = await (mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
+    if (answer !== null) show(read, answer);
   };
   useScan((read) => void scan(read));
   const [last, ...earlier] = scans;
@@ -75,8 +72,8 @@ export function GateScreen({ view }: { view: KioskView }) {
   const undo = async ({ code: read, answer: done }: Scan) => {
     const isOut = done.ok && done.op === 'admit' && done.action === 'out';
     const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };
-    const first = await approved.run(request);
-    const answer = first?.ok === false && first.reason === 'too_late' ? await approved.run({ ...request, manager: true }) : first;
+    const first = await action.run(request);
+    const answer = first?.ok === false && first.reason === 'too_late' ? await action.run({ ...request, manager: true }) : first;
     if (answer !== null) show(read, answer);
   };
 
@@ -114,7 +111,7 @@ export function GateScreen({ view }: { view: KioskView }) {
       <GateEvents view={view} events={events} gate={settings.gate} onGate={(next) => setSettings({ gate: next })} />
       <div className="gate-columns">
         <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
-          {waiting > 0 ? (
+          {action.busy ? (
             <Verdict tone="wait" title={messages.gate.asking} text={messages.gate.askingText} />
           ) : last === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
@@ -126,7 +123,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           <button
             type="button"
             className="button"
-            disabled={last === undefined || !isUndoable(last.answer)}
+            disabled={action.busy || last === undefined || !isUndoable(last.answer)}
             onClick={() => last && void undo(last)}
           >
             <Undo2 aria-hidden="true" />
@@ -147,7 +144,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           </ul>
         </section>
       </div>
-      {approved.dialog}
+      {action.approval}
     </div>
   );
 }

@@ -2,10 +2,10 @@ import { type FormEvent, useState } from 'react';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/day';
 import type { KioskView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
+import { useAction } from '../api/useAction';
 import { DateField } from '../common/DateField';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
 import { siteTime } from '../common/siteTime';
 import { canBeSold, offered } from '../common/stock';
 import { messages } from '../messages';
@@ -20,24 +20,14 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
   const [event, setEvent] = useState(events[0]?.id ?? '');
   const usual = (id: string) => localInput(usualEnd(events.find((other) => other.id === id) ?? {}, siteTime()), timeZone);
   const [until, setUntil] = useState(() => usual(event));
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const { run, busy, fault, dialog } = useAction(onClose);
   const count = /^\d+$/.test(n) ? Number(n) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
-  const submit = (submitted: FormEvent) => {
+  const submit = async (submitted: FormEvent) => {
     submitted.preventDefault();
     if (!ready) return;
-    setBusy(true);
-    setSaid(null);
     const action = { kind: 'make', event, n: count, for: name.trim(), until: isoAtSite(until, timeZone) } as const;
-    const failed = (fault: Fault) => {
-      setBusy(false);
-      setSaid(fault);
-    };
-    unwrap(bridge.execute({ op: 'hold', action })).then(
-      (answer) => (answer.ok ? onClose() : failed(refusalFault(answer))),
-      (error: unknown) => failed(faultOf(error)),
-    );
+    if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (
     <Dialog title={messages.holds.make} onClose={onClose}>
@@ -76,13 +66,14 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
           </label>
           <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
-        <FaultLine fault={said} />
+        <FaultLine fault={fault} />
       </form>
       <DialogActions close={messages.shift.cancel} onClose={onClose}>
         <button type="submit" form="hold" className="button button-primary" disabled={!ready}>
           {messages.holds.do}
         </button>
       </DialogActions>
+      {dialog}
     </Dialog>
   );
 }

@@ -4,9 +4,10 @@ import type { EventState } from '../../shared/answers';
 import type { Hold } from '../../shared/commands/fields';
 import { momentOf } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { useAction } from '../api/useAction';
+import { FaultLine } from '../common/Fault';
 import { fullDate } from '../common/format';
+import { singleTap } from '../common/singleTap';
 import { messages } from '../messages';
 import { HoldDialog } from './HoldDialog';
 
@@ -19,17 +20,10 @@ interface HoldsScreenProps {
 /** Tickets that wait for somebody, the first to end first. A second tap would mean the next row, so it does not count. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [making, setMaking] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const { run, fault, dialog } = useAction();
   const held = view.events
     .flatMap((event) => (event.holds ?? []).map((hold) => ({ event, hold })))
     .sort((a, b) => momentOf(a.hold.until) - momentOf(b.hold.until));
-  const release = (hold: string) => {
-    setSaid(null);
-    unwrap(bridge.execute({ op: 'hold', action: { kind: 'release', hold } })).then(
-      (answer) => !answer.ok && setSaid(refusalFault(answer)),
-      (error: unknown) => setSaid(faultOf(error)),
-    );
-  };
   return (
     <div className="page">
       <div className="page-head">
@@ -41,7 +35,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
           </button>
         </div>
       </div>
-      <FaultLine fault={said} />
+      <FaultLine fault={fault} />
       {held.length === 0 && (
         <div className="empty">
           <h3>{messages.holds.none}</h3>
@@ -62,7 +56,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                 type="button"
                 className="button"
                 aria-label={messages.holds.releaseOf(hold.for)}
-                onClick={({ detail }) => detail <= 1 && release(hold.id)}
+                onClick={singleTap(() => void run({ op: 'hold', action: { kind: 'release', hold: hold.id } }))}
               >
                 {messages.holds.release}
               </button>
@@ -71,7 +65,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                 className="button button-primary"
                 aria-label={messages.holds.sellTo(hold.for)}
                 disabled={!event.open}
-                onClick={({ detail }) => detail <= 1 && onSell(event, hold)}
+                onClick={singleTap(() => onSell(event, hold))}
               >
                 {messages.holds.sell}
               </button>
@@ -79,6 +73,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
           </li>
         ))}
       </ul>
+      {dialog}
       {making && <HoldDialog view={view} onClose={() => setMaking(false)} />}
     </div>
   );

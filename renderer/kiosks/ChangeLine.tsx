@@ -25,7 +25,7 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
           {state.takingBack ? (
             <span>{messages.kiosks.takingBack}</span>
           ) : (
-            kindOf(state.request) === 'add' && <TakeBack onTakeBack={change.takeBack} />
+            kindOf(state.request) !== 'leader' && <TakeBack onTakeBack={() => change.takeBack(state.id)} />
           )}
         </div>
       );
@@ -48,7 +48,6 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
         <div className="job job-bad" role="alert" data-testid="change-result" data-state="refused">
           <CircleAlert aria-hidden="true" />
           <FaultText fault={refusalFault(state.refusal)} />
-          {state.stillTrying && <TakeBack onTakeBack={change.takeBack} />}
         </div>
       );
   }
@@ -57,7 +56,7 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
 /** Pending changes that were requested on the console or before a reload. */
 export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeWork }) {
   const { state } = change;
-  const own = state.kind === 'working' || state.kind === 'refused' ? state.request?.id : undefined;
+  const own = state.kind === 'working' ? state.id : undefined;
   const now = useNow(SLOW_MS);
   const given = new Set(pending.flatMap(({ target }) => target ?? []));
   return pending
@@ -65,10 +64,8 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
     .map(({ requestId }) => (
       <div key={requestId} className="job" role="status" data-testid="other-change">
         <Hourglass aria-hidden="true" />
-        <span>
-          {messages.kiosks.underWay} <span className="request">{requestId}</span>
-        </span>
-        {given.has(requestId) ? messages.kiosks.takingBack : <TakeBack onTakeBack={() => change.takeBackOther(requestId)} />}
+        <span>{messages.kiosks.underWay}</span>
+        {given.has(requestId) ? messages.kiosks.takingBack : <TakeBack onTakeBack={() => change.takeBack(requestId)} />}
       </div>
     ));
 }
@@ -100,7 +97,7 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
   );
 }
 
-/** The site keeps trying to add a kiosk until the change is withdrawn. */
+/** The site keeps trying until the change is withdrawn. */
 function TakeBack({ onTakeBack }: { onTakeBack: () => void }) {
   return (
     <button type="button" className="button" onClick={singleTap(onTakeBack)}>

@@ -2,8 +2,8 @@ import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react'
 import type { ReactNode } from 'react';
 import type { ChosenPrinter } from '../../shared/printing';
 import type { KioskOnScreen } from '../../shared/service';
-import { bridge } from '../common/bridge';
-import { windowMode } from '../common/windowMode';
+import { notify } from '../api/call';
+import { windowMode } from '../api/queries';
 import { messages } from '../messages';
 import { isMember, isOnline } from './standing';
 
@@ -67,7 +67,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
   );
   const remove = button(messages.kiosks.remove, messages.kiosks.removeThis(id), onRemove);
   const canStart = windowMode() === 'demo' && !linked;
-  const start = () => void bridge.startKiosk(id);
+  const start = () => notify('startKiosk', id);
   switch (standing) {
     case 'member':
     case 'joining':

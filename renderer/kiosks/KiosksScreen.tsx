@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import { isKioskId } from '../../shared/constants';
 import { NO_CURRENCY } from '../../shared/money';
 import type { KioskView } from '../../shared/service';
-import { bridge } from '../common/bridge';
+import { notify } from '../api/call';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { clockTime } from '../common/format';
 import { messages } from '../messages';
@@ -48,7 +48,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
               kiosk={kiosk}
               blocked={blocked !== null}
               onAdd={() => {
-                if (!kiosk.linked) void bridge.startKiosk(kiosk.id);
+                if (!kiosk.linked) notify('startKiosk', kiosk.id);
                 change.run({ op: 'add_kiosk', kiosk: kiosk.id });
               }}
               onReadmit={() => change.run({ op: 'change', change: 'readmit', kiosk: kiosk.id })}

@@ -1,76 +1,50 @@
-import { useCallback, useState } from 'react';
-import type { KioskId } from '../../shared/ballot';
-import { saidOf, wordsOf } from '../../shared/said';
+import { useState } from 'react';
 import type { KioskView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
+import { newRequestId, useAction } from '../api/useAction';
 import { useEffect } from '../common/effects';
-import { messages, type RefusalOnScreen } from '../messages';
-import {
-  afterAnswer,
-  afterFailure,
-  afterTakingBack,
-  type ChangeRequest,
-  type ChangeState,
-  type IssuedChange,
-  withProgress,
-} from './change';
+import { refusalFault } from '../common/Fault';
+import { toast } from '../common/Toast';
+import { messages } from '../messages';
+import { afterAnswer, type ChangeRequest, type ChangeState, kindOf } from './change';
 
 export interface ChangeWork {
   readonly state: ChangeState;
   run(request: ChangeRequest): void;
-  /** Withdraws the pending change. */
-  takeBack(): void;
-  /** Withdraws a change that was requested before a reload. */
-  takeBackOther(requestId: string): void;
+  /** Withdraws a pending change. */
+  takeBack(requestId: string): void;
   /** An input error. */
   refuse(message: string): void;
 }
 
-/** Membership changes, one at a time. Their progress is kept while other screens are open. */
-export function useChange(kiosk: KioskId): ChangeWork {
+/**
+ * Membership changes, one at a time. Their progress is kept while other screens are open.
+ * @param visible the Kiosks screen is open; otherwise the outcome is shown as a toast
+ */
+export function useChange(visible: boolean): ChangeWork {
   const [state, setState] = useState<ChangeState>({ kind: 'none' });
-  useEffect(() => bridge.onProgress((progress) => setState((old) => withProgress(old, progress))), []);
-
-  const run = useCallback(
-    (wanted: ChangeRequest) => {
-      const request: IssuedChange = { ...wanted, id: `w${kiosk}-${crypto.randomUUID()}` };
-      setState({ kind: 'working', request, progress: null, takingBack: false });
-      unwrap(bridge.execute(request)).then(
-        (answer) => setState((old) => afterAnswer(old, request, answer)),
-        (error: unknown) => setState((old) => afterFailure(old, request, unanswered(error), false)),
-      );
-    },
-    [kiosk],
-  );
-
-  const takeBack = useCallback(() => {
-    if ((state.kind !== 'working' && state.kind !== 'refused') || state.request === null) return;
-    const { request } = state;
-    setState({ kind: 'working', request, progress: null, takingBack: true });
-    unwrap(bridge.execute({ op: 'cancel', target: request.id })).then(
-      (answer) => setState((old) => afterTakingBack(old, request, answer)),
-      (error: unknown) => setState((old) => afterFailure(old, request, unanswered(error), true)),
-    );
+  const change = useAction();
+  const withdrawal = useAction();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the screen at the time of the outcome counts
+  useEffect(() => {
+    if (visible) return;
+    if (state.kind === 'done') toast(messages.kiosks.done[kindOf(state.request)](state.request.kiosk, state.members.join(' ')));
+    if (state.kind === 'refused') toast(refusalFault(state.refusal));
   }, [state]);
-
-  const refuse = useCallback((refusal: RefusalOnScreen) => setState({ kind: 'refused', request: null, refusal, stillTrying: false }), []);
-  const takeBackOther = useCallback(
-    (requestId: string) => {
-      unwrap(bridge.execute({ op: 'cancel', target: requestId })).then(
-        (answer) => {
-          if (!answer.ok) refuse(answer);
-        },
-        (error: unknown) => refuse(unanswered(error)),
-      );
+  const { progress = null, cancelling = false } = change.delayed ?? {};
+  return {
+    state: state.kind === 'working' ? { ...state, progress, takingBack: cancelling } : state,
+    run(request) {
+      if (change.busy) return;
+      const id = newRequestId();
+      setState({ kind: 'working', request, id, progress: null, takingBack: false });
+      void change
+        .run({ ...request, id })
+        .then((response) => setState(response === null ? { kind: 'none' } : afterAnswer(request, response)));
     },
-    [refuse],
-  );
-  return { state, run, takeBack, takeBackOther, refuse: (message) => refuse({ reason: 'bad_request', message }) };
-}
-
-/** The request got no answer. */
-function unanswered(error: unknown): RefusalOnScreen {
-  return { reason: 'faulty', ...wordsOf(saidOf(error)) };
+    takeBack: (target) =>
+      void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalFault(response))),
+    refuse: (message) => setState({ kind: 'refused', refusal: { reason: 'bad_request', message } }),
+  };
 }
 
 /** Why members can't be changed now; null if they can. */

@@ -5,7 +5,7 @@ import type { LogEntryView } from '../../shared/answers';
 import type { Slot } from '../../shared/ballot';
 import type { KioskView } from '../../shared/service';
 import { useEffect, useLayoutEffect } from '../common/effects';
-import { FaultText } from '../common/Fault';
+import { FaultText, faultOf } from '../common/Fault';
 import { messages } from '../messages';
 import { foldedRows, listedRows } from './folds';
 import { LogDetails } from './LogDetails';
@@ -14,7 +14,7 @@ import { LogState } from './LogState';
 import { LogTools } from './LogTools';
 import { anchorFor, logWindow } from './logWindow';
 import type { Freshness } from './useFreshness';
-import { useLog } from './useLog';
+import { type LogShape, useLog } from './useLog';
 import { useLogFilter } from './useLogFilter';
 
 /** Height of a row. The style sheet has the same. */
@@ -40,7 +40,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const [missed, setMissed] = useState<Slot | null>(null);
   const [reach, setReach] = useState(FILTER_AHEAD);
   const [details, setDetails] = useState<LogEntryView | null>(null);
-  const log = useLog(view.applied);
+  const [log, setLog] = useState<LogShape>({ firstSlot: 1, folds: [] });
   const stretch = logWindow(log.firstSlot, view.applied, anchor);
   const filter = useLogFilter(event, view.applied, log.firstSlot, reach, target ?? view.applied);
   const matches = event === null ? null : (filter.scan?.matches ?? []);
@@ -56,6 +56,10 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     useFlushSync: false,
   });
   const items = rows.getVirtualItems();
+  const pages = useLog(
+    items.map(({ index }) => listed.slotsAt(index).to),
+    setLog,
+  );
   const lastRow = items.at(-1)?.index ?? 0;
   const top = rows.scrollOffset ?? 0;
   const isNewest = missed === null && anchor === null && top === 0;
@@ -96,7 +100,8 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     setMissed(null);
     list.current?.scrollTo({ top: 0 });
   };
-  const error = log.error ?? filter.error;
+  const failure = pages.error ?? filter.error;
+  const error = failure && faultOf(failure);
 
   return (
     <div className="log">
@@ -122,14 +127,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
         <p className="job job-bad" role="alert">
           <CircleAlert aria-hidden="true" />
           <FaultText fault={{ ...error, words: () => `${messages.log.failed}: ${error.words()}` }} />
-          <button
-            type="button"
-            className="button"
-            onClick={() => {
-              log.retry();
-              filter.retry();
-            }}
-          >
+          <button type="button" className="button" onClick={pages.error === null ? filter.retry : pages.retry}>
             {messages.log.retry}
           </button>
         </p>
@@ -157,7 +155,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
                   {from < slot ? (
                     <FoldRow from={from} to={slot} />
                   ) : (
-                    <LogRow slot={slot} entry={log.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetails} />
+                    <LogRow slot={slot} entry={pages.entryAt(slot)} terms={terms} onPrint={onPrint} onDetails={setDetails} />
                   )}
                 </li>
               );

@@ -1,3 +1,4 @@
+import type { CommandView } from '../../shared/actions';
 import type { EventState, LoggedAction, LoggedCommand } from '../../shared/answers';
 import type { Numbers } from '../../shared/reserves';
 import { saidOfNote } from '../../shared/reserveWords';
@@ -17,7 +18,7 @@ export interface SiteTerms {
 
 /** What the log says of a command: what was asked for, and what came of it unless it was refused. */
 interface CommandText {
-  readonly asked: (logged: LoggedCommand, terms: SiteTerms) => string;
+  readonly asked: (command: CommandView, terms: SiteTerms) => string;
   readonly done: (logged: LoggedCommand, terms: SiteTerms) => string;
 }
 
@@ -290,9 +291,9 @@ function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { c
   }
 }
 
-function holdText(action: Extract<LoggedAction, { op: 'hold' }>['action'], { timeZone }: SiteTerms): string {
+function holdText(action: Extract<LoggedAction, { op: 'hold' }>['action'], terms: SiteTerms): string {
   if (action.kind === 'release') return translated({ en: `Release hold ${action.hold}`, de: `Reservierung ${action.hold} freigeben` });
-  const [what, until] = [`${countText(action.n)}, ${action.event}`, fullDate(action.until, timeZone)];
+  const [what, until] = [`${countText(action.n)}, ${eventName(action.event, terms)}`, fullDate(action.until, terms.timeZone)];
   return translated({ en: `Hold ${what} for ${action.for} until ${until}`, de: `${what} für ${action.for} reservieren bis ${until}` });
 }
 

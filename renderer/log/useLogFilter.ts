@@ -1,8 +1,7 @@
-import { useRef, useState } from 'react';
+import { skipToken, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import type { Slot } from '../../shared/ballot';
-import { bridge, unwrap } from '../common/bridge';
-import { useEffect } from '../common/effects';
-import { type Fault, faultOf } from '../common/Fault';
+import { call } from '../api/call';
 import { afterRange, nextRange, type Scan, startScan } from './logFilter';
 
 /** Most entries per request. */
@@ -10,7 +9,7 @@ const PAGE = 500;
 
 export interface LogFilter {
   readonly scan: Scan | null;
-  readonly error: Fault | null;
+  readonly error: Error | null;
   /** Whether more has to be loaded to have `rows` matches and reach slot `until`. */
   readonly searching: boolean;
   retry(): void;
@@ -19,33 +18,17 @@ export interface LogFilter {
 /** Finds the log entries of an event, newest first, and loads only as many as are visible. */
 export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, rows: number, until: Slot): LogFilter {
   const [scan, setScan] = useState<Scan | null>(null);
-  const [failed, setFailed] = useState<{ readonly event: string; readonly fault: Fault } | null>(null);
-  const current = scan !== null && scan.event === event ? scan : null;
-  const error = failed !== null && failed.event === event ? failed.fault : null;
-  const next = event === null ? null : nextRange(current ?? startScan(event, applied), applied, firstSlot, PAGE, rows, until);
-  const from = next?.from;
-  const to = next?.to;
-
-  const latest = useRef(event);
-  const [tries, setTries] = useState(0);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new try reads the same range again
-  useEffect(() => {
-    latest.current = event;
-    if (event === null || from === undefined || to === undefined) return;
-    const range = { from, to };
-    unwrap(bridge.log({ from, limit: to - from + 1 })).then(
-      ({ entries }) => {
-        if (latest.current !== event) return;
-        setScan((old) => afterRange(old !== null && old.event === event ? old : startScan(event, to), range, entries));
-        setFailed(null);
-      },
-      (cause: unknown) => setFailed({ event, fault: faultOf(cause) }),
-    );
-  }, [event, from, to, tries]);
-  const retry = () => {
-    setFailed(null);
-    setTries((n) => n + 1);
-  };
-  return { scan: current, error, searching: next !== null && error === null, retry };
+  const current = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
+  const next = current && nextRange(current, applied, firstSlot, PAGE, rows, until);
+  // The range in flight stays the same while the log grows.
+  const { data, error, refetch } = useQuery({
+    queryKey: ['log', event, current?.low, current?.high],
+    queryFn:
+      current && next
+        ? async () => afterRange(current, next, (await call('log', { from: next.from, limit: next.to - next.from + 1 })).entries)
+        : skipToken,
+    staleTime: 'static',
+  });
+  if ((data ?? current) !== scan) setScan(data ?? current);
+  return { scan: current, error, searching: next !== null && error === null, retry: () => void refetch() };
 }

@@ -250,10 +250,9 @@ describe('main', () => {
       'site/provisioning.ts: file_unusable',
       // What the start says to the operator, and what only ends a start, is put into words where it is found.
       'storage/errors.ts: unexpected',
-      'window/askedSales.ts: unexpected',
-      'window/firstStart.ts: misunderstood',
       'window/firstStart.ts: page_not_taken',
-      'window/ipc.ts: misunderstood',
+      'window/router.ts: misunderstood',
+      'window/router.ts: misunderstood',
     ]);
   });
 

@@ -122,6 +122,7 @@ export const officeDe: Texts<typeof officeEn> = {
     none: 'Hier ist keine Schicht offen',
     noneHint: 'Zum Verkaufen das Geld in der Kasse zählen und eine Schicht öffnen.',
     list: 'Berichte',
+    moved: { in: (amount) => `${amount} eingelegt.`, out: (amount) => `${amount} entnommen.` },
     listEmpty: 'Es wurde noch keine Schicht geöffnet.',
     reason: 'Grund',
     cancel: 'Abbrechen',

@@ -120,6 +120,7 @@ export const officeEn = {
     none: 'No shift is open here',
     noneHint: 'Count the cash in the drawer and open a shift to sell.',
     list: 'Reports',
+    moved: { in: (amount: string) => `${amount} paid in.`, out: (amount: string) => `${amount} paid out.` },
     listEmpty: 'No shifts yet.',
     reason: 'Reason',
     cancel: 'Cancel',

@@ -1,19 +1,22 @@
 import { Printer } from 'lucide-react';
-import { type ReactNode, useRef, useState } from 'react';
-import type { AskedSale } from '../../shared/ipc';
+import { type ReactNode, useRef } from 'react';
+import type { ActionView } from '../../shared/actions';
 import type { KioskView } from '../../shared/service';
+import { acknowledge, useAction } from '../api/useAction';
 import { isAlone } from '../common/alone';
-import { bridge, unwrap } from '../common/bridge';
 import { Dialog } from '../common/Dialog';
 import { useEffect } from '../common/effects';
-import { type Fault, FaultText, faultOf, faultOfSaid, refusalFault } from '../common/Fault';
-import { logTime } from '../common/format';
-import { orderText, saleText } from '../common/orderText';
+import { FaultLine, FaultText, refusalFault } from '../common/Fault';
+import { logTime, money } from '../common/format';
+import { saleText } from '../common/orderText';
+import { singleTap } from '../common/singleTap';
 import { UnprintedRow } from '../common/UnprintedRow';
+import { refundedText } from '../common/VoidDialog';
+import { COMMAND_TEXTS } from '../log/commandText';
 import { messages } from '../messages';
 import type { OpenSales } from './useOpenSales';
 
-const NOTHING: OpenSales = { asked: [], unprinted: [], elsewhere: [] };
+const NOTHING: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
 
 interface OpenSalesDialogProps {
   /** Null if nobody is signed in. */
@@ -25,9 +28,9 @@ interface OpenSalesDialogProps {
   readonly children: ReactNode;
 }
 
-/** All messages, and the unfinished sales of this kiosk, with buttons to finish them. */
+/** All messages, and the delayed actions and unprinted sales of this kiosk, with buttons to finish them. */
 export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
-  const { asked, unprinted, elsewhere } = open ?? NOTHING;
+  const { actions, unprinted, elsewhere } = open ?? NOTHING;
   const away = elsewhere.filter((other) => other.away).map(({ sale }) => sale);
   const close = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -37,16 +40,20 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
     <Dialog title={messages.open.title} onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <section className="open-list" aria-label={messages.open.title} tabIndex={0}>
+        {actions.length > 0 && (
+          <>
+            <h3>{messages.actions.title}</h3>
+            <ul>
+              {actions.map((action) => (
+                <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />
+              ))}
+            </ul>
+          </>
+        )}
         {children}
-        {open !== null && !isAlone(view) && asked.length + unprinted.length + away.length === 0 && (
+        {open !== null && !isAlone(view) && actions.length + unprinted.length + away.length === 0 && (
           <p className="open-none">{messages.open.none}</p>
         )}
-        {asked.length > 0 && <h3>{messages.open.askedTitle}</h3>}
-        <ul>
-          {asked.map((sale) => (
-            <AskedRow key={sale.requestId} sale={sale} view={view} onPrint={onPrint} />
-          ))}
-        </ul>
         {unprinted.length > 0 && <h3>{messages.open.unprintedTitle}</h3>}
         <ul>
           {unprinted.map((sale) => (
@@ -69,62 +76,37 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
   );
 }
 
-interface AskedRowProps {
-  readonly sale: AskedSale;
-  readonly view: KioskView;
-  readonly onPrint: (sale: string) => void;
-}
-
-function AskedRow({ sale: { requestId, at, items, state }, view, onPrint }: AskedRowProps) {
-  /** The result of the last action; null for none. */
-  const [said, setSaid] = useState<string | Fault | null>(null);
-  const send = (request: Parameters<typeof bridge.execute>[0]) => {
-    setSaid(request.op === 'buy' ? messages.open.sentAgain : null);
-    // A final answer comes with the next list. Here is only the reason if there is none.
-    unwrap(bridge.execute(request)).then(
-      (answer) => setSaid(answer.ok ? null : refusalFault(answer)),
-      (error: unknown) => setSaid(faultOf(error)),
-    );
-  };
+function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
+  const { command, response } = action;
+  const cancel = useAction();
+  const state = actionState(action);
+  const { clerks } = view.desk;
   return (
-    <li className={`open-row open-row-${state.kind}`} data-testid="asked-sale" data-state={state.kind}>
+    <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">
         <strong>
-          {messages.open.states[state.kind]} · {whatOf(items, view)}
+          {messages.actions.states[state]} · {COMMAND_TEXTS[command.op].asked(command, { ...view.site, events: view.events, clerks })}
         </strong>
-        <span>{stateText({ state, items })}</span>
-        {said !== null && state.kind === 'checking' && (
-          <span className="open-said" role="status">
-            {typeof said === 'string' ? said : <FaultText fault={said} />}
-          </span>
-        )}
-        <span className="quiet request">
-          {logTime(at, view.site.timeZone)} · {requestId}
+        <span>{outcomeText(action, view.site.currency)}</span>
+        <FaultLine fault={cancel.fault} className="open-said" />
+        <span className="quiet">
+          {logTime(command.at, view.site.timeZone)} · {clerks.find(({ id }) => id === command.clerk)?.name ?? command.clerk}
         </span>
       </div>
       <div className="open-actions">
-        {state.kind === 'checking' && (
-          <>
-            <button
-              type="button"
-              className="button button-primary"
-              onClick={() => send({ op: 'buy', id: requestId, items: items.map((item) => ({ ...item })) })}
-            >
-              {messages.open.sendAgain}
-            </button>
-            <button type="button" className="button" onClick={() => send({ op: 'cancel', target: requestId })}>
-              {messages.open.cancelSale}
-            </button>
-          </>
+        {state === 'checking' && command.op === 'buy' && (
+          <button type="button" className="button" onClick={() => void cancel.run({ op: 'cancel', target: command.requestId })}>
+            {messages.open.cancelSale}
+          </button>
         )}
-        {state.kind === 'sold' && (
-          <button type="button" className="button button-primary" onClick={() => onPrint(state.sale)}>
+        {response?.ok && response.op === 'buy' && !response.voided && (
+          <button type="button" className="button button-primary" onClick={() => onPrint(response.sale)}>
             <Printer aria-hidden="true" />
             {messages.open.print}
           </button>
         )}
-        {state.kind !== 'checking' && state.kind !== 'cancelling' && (
-          <button type="button" className="button" onClick={() => void bridge.seen(requestId)}>
+        {response !== null && (
+          <button type="button" className="button" onClick={singleTap(() => void acknowledge(command.requestId))}>
             {messages.open.seen}
           </button>
         )}
@@ -133,22 +115,37 @@ function AskedRow({ sale: { requestId, at, items, state }, view, onPrint }: Aske
   );
 }
 
-function stateText({ state, items }: Pick<AskedSale, 'state' | 'items'>): ReactNode {
-  switch (state.kind) {
-    case 'checking':
-      return messages.open.checkingText;
-    case 'cancelling':
-      return messages.open.cancellingText;
-    case 'sold':
-      return saleText(state.sale, items, state.tickets);
-    case 'voided':
-      return messages.open.voidedText(state.sale);
-    case 'not_sold':
-    case 'not_cancelled':
-      return <FaultText fault={faultOfSaid(state.said)} />;
-  }
+function actionState({ response, cancelling }: ActionView) {
+  if (response === null) return cancelling ? 'cancelling' : 'checking';
+  return response.ok ? 'done' : 'refused';
 }
 
-function whatOf(items: AskedSale['items'], view: KioskView): string {
-  return items.length === 0 ? messages.open.unknown : orderText(items, view.events);
+/** How an action has ended, and what the clerk still has to do. */
+function outcomeText({ response, cancelling }: ActionView, currency: string): ReactNode {
+  if (response === null) return cancelling ? messages.open.cancellingText : messages.actions.checkingText;
+  if (!response.ok)
+    return response.op === 'buy' && response.reason === 'cancelled' ? (
+      messages.result.cancelledText
+    ) : (
+      <FaultText fault={refusalFault(response)} />
+    );
+  switch (response.op) {
+    case 'buy': {
+      const { sale, items, tickets, total, payment, voided } = response;
+      const change = payment.change > 0 ? ` · ${messages.result.changeDue} ${money(payment.change, currency)}` : '';
+      return voided
+        ? messages.open.voidedText(sale)
+        : `${saleText(sale, items, tickets)} · ${money(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
+    }
+    case 'void':
+      return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;
+    case 'admit':
+      return messages.gate.done[response.action] + (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`);
+    case 'shift':
+      return response.closed
+        ? `${messages.shift.z(response.closed.z)} · ${messages.shift.difference} ${money(response.closed.difference, currency)}`
+        : messages.actions.doneText;
+    default:
+      return messages.actions.doneText;
+  }
 }

@@ -1,42 +1,46 @@
-import { useRef, useState } from 'react';
-import type { AskedSale, OpenSalesView } from '../../shared/ipc';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { ActionView } from '../../shared/actions';
 import type { ElsewhereSale } from '../../shared/printing';
 import type { SaleView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
-import { useEffect } from '../common/effects';
+import { routeQuery } from '../api/queries';
+import { useUnwatchedActions } from '../api/useAction';
 
 export interface OpenSales {
-  readonly asked: readonly AskedSale[];
+  readonly actions: readonly ActionView[];
   readonly unprinted: readonly SaleView[];
   readonly elsewhere: readonly ElsewhereSale[];
 }
 
 /**
- * The unfinished sales of this kiosk, without the request in the result panel and the sale in the print dialog.
- * @param leftOpen a request that has left the result panel without an outcome
+ * What the clerk still has to deal with: delayed actions that no screen shows, and unprinted sales.
+ * @param printing a sale that is being printed
  */
-export function useOpenSales(request: string | null, printing: string | null, leftOpen: string | null): OpenSales {
-  const [open, setOpen] = useState<OpenSalesView | null>(null);
-  const shown = useRef(new Set<string>());
-  if (request !== null) shown.current.add(request);
-  if (leftOpen !== null) shown.current.delete(leftOpen);
+export function useOpenSales(mayPrint: boolean, printing: string | null): OpenSales {
+  const actions = useUnwatchedActions();
+  const { unprinted = [], elsewhere = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
+  return {
+    actions,
+    unprinted: unprinted.filter(
+      ({ sale, requestId }) => sale !== printing && !actions.some(({ command }) => command.requestId === requestId),
+    ),
+    elsewhere: elsewhere.filter(({ sale }) => sale.sale !== printing),
+  };
+}
 
-  useEffect(() => {
-    const take = (next: OpenSalesView) => setOpen((old) => (old !== null && old.version > next.version ? old : next));
-    const unsubscribe = bridge.onOpenSales(take);
-    // If the first request fails, the next change brings the list.
-    unwrap(bridge.openSales()).then(take, () => undefined);
-    return unsubscribe;
-  }, []);
-
-  // The clerk has already seen this sale in the result panel.
-  useEffect(() => {
-    for (const { requestId, state } of open?.asked ?? [])
-      if (state.kind !== 'checking' && state.kind !== 'cancelling' && shown.current.has(requestId)) void bridge.seen(requestId);
-  }, [open]);
-
-  const asked = (open?.asked ?? []).filter(({ requestId }) => !shown.current.has(requestId));
-  const told = new Set(asked.map(({ requestId }) => requestId));
-  const unprinted = (open?.unprinted ?? []).filter((other) => other.sale !== printing && !told.has(other.requestId));
-  return { asked, unprinted, elsewhere: (open?.elsewhere ?? []).filter((other) => other.sale.sale !== printing) };
+/** Whether Messages is open. It opens by itself for each new outcome, unless the clerk has cancelled that action. */
+export function useMessagesDialog(actions: readonly ActionView[]): readonly [boolean, (open: boolean) => void] {
+  const [opened, setOpened] = useState(false);
+  const [shown, setShown] = useState<readonly string[]>([]);
+  const ended = actions
+    .filter(
+      ({ command, response }) =>
+        response !== null && (response.ok || response.reason !== (command.op === 'buy' ? 'cancelled' : 'withdrawn')),
+    )
+    .map(({ command }) => command.requestId);
+  const setOpen = (open: boolean) => {
+    setOpened(open);
+    setShown(ended);
+  };
+  return [opened || ended.some((id) => !shown.includes(id)), setOpen];
 }

@@ -1,11 +1,12 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt } from 'lucide-react';
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/ipc';
 import { asksClerk, isOnItsWay, PAPERS, type PrintChoice, type PrintJobView, type PrintQueueView } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
+import { call } from '../api/call';
+import { useRoute } from '../api/queries';
 import { Dialog } from '../common/Dialog';
-import { useEffect, useLayoutEffect } from '../common/effects';
+import { useLayoutEffect } from '../common/effects';
 import { type Fault, FaultText, faultOf } from '../common/Fault';
 import { OpenButton } from '../common/OpenButton';
 import { messages } from '../messages';
@@ -28,32 +29,33 @@ function nameOf({ event, number }: { readonly event: string; readonly number: nu
 
 /** Previews of the tickets, which ones to print and where, and the progress. */
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
-  const [tickets, setTickets] = useState<readonly TicketDocument[] | null>(null);
   /** Tickets that the clerk has selected or deselected. By default those not printed yet are selected. */
   const [touched, setTouched] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const [view, setView] = useState<SaleView | null>(null);
   /** Until the clerk selects one, the kiosk's own printer is used. Right after a start the list may still be loading. */
   const [picked, setPicked] = useState<PrintChoice | null>(null);
   const { printer, paper } = picked ?? queue.choice;
   const [ids, setIds] = useState<readonly string[]>([]);
   /** The previews at the time of the order. Later ones would show the next copy. */
   const [ordered, setOrdered] = useState<ReadonlyMap<string, string>>(new Map());
-  const [error, setError] = useState<Fault | null>(null);
+  const [refusal, setError] = useState<Fault | null>(null);
   const action = useRef<HTMLButtonElement>(null);
   /** An order is being sent. A second tap must not print again. */
   const ordering = useRef(false);
-  const fail = useCallback((why: unknown) => setError(faultOf(why)), []);
+  const fail = (why: unknown) => setError(faultOf(why));
 
   const jobs = queue.jobs.filter(({ id }) => ids.includes(id));
   const stage = printStage(jobs, ids.length);
-  /** A failed print takes its claims back. */
-  const claimed = jobs.some((job) => [job, ...job.tickets].some(({ copy }) => copy !== null));
-  // Load the tickets again when jobs have finished: the next print makes copies.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the stage says when
-  useEffect(() => {
-    unwrap(bridge.tickets(sale)).then(setTickets, fail);
-    unwrap(bridge.sale(sale)).then(setView, fail);
-  }, [sale, fail, stage, claimed]);
+  const { data: view, isPending } = useRoute('sale', sale);
+  // Previews are slow to make, so they follow this sale and not the whole log.
+  const previews = useQuery({
+    queryKey: ['tickets', view],
+    queryFn: () => call('tickets', sale),
+    enabled: !isPending,
+    staleTime: 'static',
+    placeholderData: keepPreviousData,
+  });
+  const tickets = previews.data ?? null;
+  const error = refusal ?? (previews.error && faultOf(previews.error));
   // Enter first prints, then closes. The focus is on that button.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus follows what the button does
   useLayoutEffect(() => {
@@ -65,7 +67,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     if (ordering.current) return;
     ordering.current = true;
     setError(null);
-    unwrap(bridge.print({ sale, printer, paper, ...what }))
+    call('print', { sale, printer, paper, ...what })
       .then((made) => {
         // Keep unprinted tickets visible.
         setIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...made]);
@@ -89,7 +91,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** Everything was printed. */
   const allPrinted = () => {
     setError(null);
-    const answers = perhaps.map(({ id }) => unwrap(bridge.printAnswer({ id, answer: 'printed' })));
+    const answers = perhaps.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
     Promise.all(answers).catch(fail);
   };
 

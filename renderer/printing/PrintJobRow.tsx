@@ -1,8 +1,9 @@
 import { useState } from 'react';
 import { asksClerk, isOnItsWay, type PrintAnswerKind, type PrinterView, type PrintJobView } from '../../shared/printing';
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView } from '../../shared/service';
 import { ticketRanges } from '../../shared/ticketWords';
-import { bridge, unwrap } from '../common/bridge';
+import { call } from '../api/call';
+import { useSaleView } from '../api/queries';
 import { type Fault, FaultText, faultOf } from '../common/Fault';
 import { logTime } from '../common/format';
 import { OpenButton } from '../common/OpenButton';
@@ -51,10 +52,10 @@ interface PrintJobRowProps {
 /** A print job with its state and possible actions. */
 export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [said, setSaid] = useState<Fault | null>(null);
-  const [voiding, setVoiding] = useState<SaleView | null>(null);
+  const [voiding, setVoiding] = useState(false);
+  const sale = useSaleView(voiding ? job.sale : null);
   const fail = (error: unknown) => setSaid(faultOf(error));
-  const answer = (word: PrintAnswerKind) => unwrap(bridge.printAnswer({ id: job.id, answer: word })).then(() => setSaid(null), fail);
-  const openVoid = () => unwrap(bridge.sale(job.sale)).then(setVoiding, fail);
+  const answer = (word: PrintAnswerKind) => call('printAnswer', { id: job.id, answer: word }).then(() => setSaid(null), fail);
   const trouble = jobTrouble(job, printers);
   const copy = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
@@ -82,9 +83,9 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={fail} />}
-        <JobActions job={job} claimed={claimed} onAnswer={(word) => void answer(word)} onVoid={() => void openVoid()} />
+        <JobActions job={job} claimed={claimed} onAnswer={(word) => void answer(word)} onVoid={() => setVoiding(true)} />
       </div>
-      {voiding !== null && <VoidDialog sale={voiding} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(null)} />}
+      {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(false)} />}
     </li>
   );
 }

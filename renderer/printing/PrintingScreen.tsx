@@ -2,7 +2,8 @@ import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { asksClerk, type ElsewhereSale, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/printing';
 import type { KioskView, SaleView } from '../../shared/service';
-import { bridge } from '../common/bridge';
+import { useCall } from '../api/queries';
+import { FaultLine } from '../common/Fault';
 import { Segmented } from '../common/Segmented';
 import { UnprintedRow } from '../common/UnprintedRow';
 import { messages } from '../messages';
@@ -60,6 +61,7 @@ function Part({ title, children }: { title: string; children: ReactNode }) {
 }
 
 function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
+  const choose = useCall('printChoice');
   return (
     <section className="printing-part" aria-label={messages.print.printers}>
       <ul className="printer-list">
@@ -84,7 +86,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
                 type="button"
                 className={used ? 'button button-primary' : 'button'}
                 aria-pressed={used}
-                onClick={() => void bridge.printChoice({ printer: name, paper: choice.paper })}
+                onClick={() => choose.mutate({ printer: name, paper: choice.paper })}
               >
                 {used ? messages.print.used : messages.print.use}
               </button>
@@ -96,11 +98,12 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
           );
         })}
       </ul>
+      <FaultLine fault={choose.error} />
       <Segmented
         label={messages.print.paper}
         value={choice.paper}
         options={PAPERS.map((value) => ({ value, label: messages.print.papers[value] }))}
-        onChange={(paper) => void bridge.printChoice({ printer: choice.printer, paper })}
+        onChange={(paper) => choose.mutate({ printer: choice.printer, paper })}
       />
     </section>
   );

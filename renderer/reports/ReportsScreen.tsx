@@ -1,11 +1,11 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { dateInput } from '../../shared/day';
-import type { ReportQuery, SalesReport } from '../../shared/reports';
+import type { ReportQuery } from '../../shared/reports';
 import type { KioskView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
+import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../common/ExportButton';
-import { useEffect } from '../common/effects';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
 import { dayText, fullDate, hourText, money, number } from '../common/format';
 import { ALL, eventOptions, Picker } from '../common/Picker';
 import { Segmented } from '../common/Segmented';
@@ -16,8 +16,6 @@ import { messages } from '../messages';
 import { HoursChart } from './HoursChart';
 import { ShareTable } from './ShareTable';
 
-/** Shortest time between updates: a busy site changes many times a second. */
-const LIVE_MS = 1_000;
 const CLOCK_MS = 30_000;
 
 /** Sales figures from the committed log, as charts and tables. */
@@ -25,7 +23,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const [time, setTime] = useState<SpanChoice>({ span: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
   const query = queryOf(time, event, view.site.timeZone);
-  const { report, error } = useReport(query, view.applied);
+  const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_MS);
   const { currency, timeZone } = view.site;
   return (
@@ -64,10 +62,10 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           <ul className="tiles">
             <Tile label={messages.reports.revenue} value={money(report.totals.cents - report.totals.backCents, currency)} />
             <Tile label={messages.reports.tickets} value={number(report.totals.tickets - report.totals.backTickets)} />
-            <Tile label={messages.reports.sales} value={number(report.totals.sales)} />
+            <Tile label={messages.reports.sales} value={number(report.totals.sales - report.totals.backSales)} />
             <Tile label={messages.reports.back} value={money(report.totals.backCents, currency)} />
           </ul>
-          {report.totals.sales === 0 && report.totals.backSales === 0 ? (
+          {report.totals.tickets === 0 && report.totals.backTickets === 0 ? (
             <div className="empty">
               <h3>{messages.reports.none}</h3>
               <p>{messages.reports.noneHint}</p>
@@ -81,7 +79,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                   currency={currency}
                   left={messages.reports.left}
                   rows={report.events
-                    .filter(({ sales, backSales }) => sales > 0 || backSales > 0)
+                    .filter(({ tickets, backTickets }) => tickets > 0 || backTickets > 0)
                     .map((row) => ({ ...row, key: row.event, name: row.name, left: row.remaining }))}
                 />
                 <ShareTable
@@ -136,35 +134,4 @@ function queryOf(time: SpanChoice, event: string, timeZone: string): ReportQuery
     ...timeOf(time, siteTime(), timeZone),
     ...(event === ALL ? {} : { event }),
   };
-}
-
-/** The selected report. It is loaded again when the log has grown, but not too often. */
-function useReport(query: ReportQuery, applied: number): { readonly report: SalesReport | null; readonly error: Fault | null } {
-  const [report, setReport] = useState<{ readonly key: string; readonly value: SalesReport } | null>(null);
-  const [error, setError] = useState<Fault | null>(null);
-  const key = JSON.stringify(query);
-  const fresh = report !== null && report.key === key;
-  const behind = !fresh || report.value.applied < applied;
-  useEffect(() => {
-    if (!behind) return undefined;
-    let stopped = false;
-    const timer = setTimeout(
-      () => {
-        unwrap(bridge.report(JSON.parse(key) as ReportQuery)).then(
-          (value) => {
-            if (stopped) return;
-            setReport({ key, value });
-            setError(null);
-          },
-          (cause: unknown) => !stopped && setError(faultOf(cause)),
-        );
-      },
-      fresh ? LIVE_MS : 0,
-    );
-    return () => {
-      stopped = true;
-      clearTimeout(timer);
-    };
-  }, [key, fresh, behind]);
-  return { report: report?.value ?? null, error };
 }

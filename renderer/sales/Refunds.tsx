@@ -1,12 +1,11 @@
+import { useQuery } from '@tanstack/react-query';
 import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import type { DueRefund, RefundsAnswer } from '../../shared/commands/refunds';
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView } from '../../shared/service';
 import { ticketRanges } from '../../shared/ticketWords';
-import { bridge, unwrap } from '../common/bridge';
+import { routeQuery, useSaleView } from '../api/queries';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { useEffect } from '../common/effects';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
 import { money } from '../common/format';
 import { VoidDialog } from '../common/VoidDialog';
 import { messages } from '../messages';
@@ -39,13 +38,8 @@ export function Refunds({ view }: { view: KioskView }) {
 }
 
 function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
-  const [chosen, setChosen] = useState<{ readonly sale: SaleView; readonly event: string } | null>(null);
-  const [said, setSaid] = useState<Fault | null>(null);
-  const choose = ({ sale: id, event }: DueRefund) =>
-    unwrap(bridge.sale(id)).then(
-      (sale) => setChosen(sale === null ? null : { sale, event }),
-      (error: unknown) => setSaid(faultOf(error)),
-    );
+  const [chosen, setChosen] = useState<DueRefund | null>(null);
+  const sale = useSaleView(chosen?.sale ?? null);
   const nameOf = (event: string) => view.events.find(({ id }) => id === event)?.name ?? event;
   return (
     <>
@@ -71,7 +65,7 @@ function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
                   type="button"
                   className="button button-primary"
                   aria-label={messages.refunds.refundSale(one.sale)}
-                  onClick={() => void choose(one)}
+                  onClick={() => setChosen(one)}
                 >
                   {messages.refunds.refund}
                 </button>
@@ -80,27 +74,15 @@ function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
           ))}
         </ul>
       </section>
-      <FaultLine fault={said} />
-      {chosen !== null && <VoidDialog {...chosen} view={view} reason={messages.refunds.reason} onClose={() => setChosen(null)} />}
+      {chosen !== null && sale !== null && (
+        <VoidDialog sale={sale} event={chosen.event} view={view} reason={messages.refunds.reason} onClose={() => setChosen(null)} />
+      )}
     </>
   );
 }
 
 /** Null while no event is cancelled, or before the first answer. */
-function useRefunds({ events, applied }: KioskView): RefundsAnswer | null {
-  const [due, setDue] = useState<RefundsAnswer | null>(null);
-  const some = events.some(({ cancelled }) => cancelled);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each entry of the log may change it
-  useEffect(() => {
-    if (!some) return undefined;
-    let current = true;
-    unwrap(bridge.execute({ op: 'refunds' })).then(
-      (answer) => current && answer.ok && answer.op === 'refunds' && setDue(answer),
-      () => undefined,
-    );
-    return () => {
-      current = false;
-    };
-  }, [some, applied]);
-  return some ? due : null;
+function useRefunds({ events }: KioskView): RefundsAnswer | null {
+  const { data } = useQuery({ ...routeQuery('execute', { op: 'refunds' }), enabled: events.some(({ cancelled }) => cancelled) });
+  return data?.ok && data.op === 'refunds' ? data : null;
 }

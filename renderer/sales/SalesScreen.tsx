@@ -1,7 +1,9 @@
 import { Search as SearchIcon, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
+import { allows } from '../../shared/access';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/money';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/service';
+import { useSaleView } from '../api/queries';
 import { CsvButton } from '../common/ExportButton';
 import { useEffect } from '../common/effects';
 import { FaultLine } from '../common/Fault';
@@ -47,9 +49,11 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const filter = useMemo(() => filterOf(filters, view.site.timeZone), [filters, view.site.timeZone]);
   /** A filter that is set must not be hidden. */
   const isNarrow = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
-  const search = useSearch(filter, view.applied, view.reserve?.unreported.length);
+  const search = useSearch(filter);
   const found = search.settled ? search.sales : null;
-  const shown = shownSale(chosen, found, filters.text);
+  const listed = shownSale(chosen, found, filters.text);
+  // It also follows the log after it has left the list.
+  const shown = useSaleView(listed?.sale ?? null) ?? listed;
   const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
   useScan((text) => set({ text }));
   const only = onlyOne(found, filters.text);
@@ -122,7 +126,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
       <FaultLine fault={search.error} />
       <div className="sales-columns">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-        <section className="sales-list" aria-label={messages.sales.title} tabIndex={0} data-testid="sales">
+        <section className="sales-list" aria-label={messages.sales.title} tabIndex={0} data-testid="sales" onScroll={search.keepRows}>
           {search.sales === null && search.error === null && <p className="empty">{messages.state.loadingList}</p>}
           {search.sales?.length === 0 && (
             <div className="empty">
@@ -151,10 +155,10 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           {shown === null ? (
             <div className="empty">
               <p>{messages.sales.choose}</p>
-              <CsvButton what={{ what: 'sales', query: filter }} />
+              {allows(view.desk, ['reports']) && <CsvButton what={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
-            <SaleDetails sale={shown} view={view} onPrint={onPrint} />
+            <SaleDetails key={shown.sale} sale={shown} view={view} onPrint={onPrint} />
           )}
         </section>
       </div>

@@ -1,61 +1,64 @@
-import { useCallback, useRef, useState } from 'react';
+import { hashKey, keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import type { SearchPage, SearchQuery } from '../../shared/reports';
-import type { SaleView } from '../../shared/service';
-import { bridge, unwrap } from '../common/bridge';
+import { call } from '../api/call';
+import { useCall } from '../api/queries';
 import { useEffect } from '../common/effects';
-import { type Fault, faultOf } from '../common/Fault';
 
 /** Pause in typing before the search starts. */
 const TYPING_MS = 120;
 const PAGE = 60;
+/** A list that nobody touches grows by at most this many new sales. Then its oldest rows drop out. */
+const GROWTH_MAX = 300;
 
-export interface Search {
-  /** Null before the first answer. */
-  readonly sales: readonly SaleView[] | null;
-  /** Whether these sales belong to the current search. */
-  readonly settled: boolean;
-  readonly more: boolean;
-  readonly error: Fault | null;
-  loadMore(): void;
+export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
+
+/** Where a list that the clerk is reading ends, and how many rows it had then. */
+interface End {
+  readonly of: string;
+  readonly until: number;
+  readonly rows: number;
 }
 
-export type SearchFilter = Omit<SearchQuery, 'before' | 'limit'>;
-
-/** Matching sales, newest first. The search is repeated when the filters, the log or the number of unreported sales change. */
-export function useSearch(filter: SearchFilter, applied: number, unreported = 0): Search {
-  const [pages, setPages] = useState<(SearchPage & { readonly of: string }) | null>(null);
-  const [error, setError] = useState<Fault | null>(null);
-  const latest = useRef(0);
-  const asked = useRef<string | null>(null);
-  const key = JSON.stringify(filter);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what was applied since may fit
+/** Matching sales, newest first. After `loadMore` or `keepRows`, new sales are added at the top and push no rows out. */
+export function useSearch(filter: SearchFilter) {
+  const [text, setText] = useState(filter.text);
   useEffect(() => {
-    latest.current += 1;
-    const turn = latest.current;
-    // Only typing waits for a pause.
-    const wait = asked.current === null || asked.current === key ? 0 : TYPING_MS;
-    asked.current = key;
-    const timer = setTimeout(() => {
-      unwrap(bridge.search({ ...(JSON.parse(key) as SearchFilter), limit: PAGE })).then(
-        (page) => {
-          if (turn !== latest.current) return;
-          setPages({ ...page, of: key });
-          setError(null);
-        },
-        (cause: unknown) => turn === latest.current && setError(faultOf(cause)),
-      );
-    }, wait);
+    const timer = setTimeout(() => setText(filter.text), TYPING_MS);
     return () => clearTimeout(timer);
-  }, [key, applied, unreported]);
+  }, [filter.text]);
+  const query = { ...filter, text };
+  const key = hashKey([query]);
+  const [kept, setKept] = useState<End | null>(null);
+  const end = kept?.of === key ? kept : null;
+  const { data, error } = useQuery({
+    queryKey: ['search', key, end],
+    queryFn: async () => ({ ...(await fetchSales(query, end)), of: key }),
+    placeholderData: keepPreviousData,
+  });
+  const older = useCall('search');
+  const current = data?.of === key && text === filter.text ? data : null;
+  const endAt = (next: number | null) => setKept({ of: key, until: next ?? 0, rows: (current?.sales.length ?? 0) + PAGE });
+  return {
+    /** Null before the first response. While the filter changes, these are the sales of the last one. */
+    sales: data?.sales ?? null,
+    settled: current !== null,
+    more: data?.next != null,
+    error: error ?? older.error,
+    loadMore: () =>
+      current?.next != null && older.mutate({ ...query, before: current.next, limit: PAGE }, { onSuccess: ({ next }) => endAt(next) }),
+    keepRows: () => end === null && current !== null && endAt(current.next),
+  };
+}
 
-  const loadMore = useCallback(() => {
-    if (pages?.next == null) return;
-    const turn = latest.current;
-    unwrap(bridge.search({ ...filter, before: pages.next, limit: PAGE })).then(
-      (page) => turn === latest.current && setPages({ ...page, of: pages.of, sales: [...pages.sales, ...page.sales] }),
-      (cause: unknown) => setError(faultOf(cause)),
-    );
-  }, [filter, pages]);
-  return { sales: pages?.sales ?? null, settled: pages?.of === key, more: pages?.next != null, error, loadMore };
+/** Fetches the first page, or all pages up to the end of the list. */
+async function fetchSales(filter: SearchFilter, end: End | null): Promise<Pick<SearchPage, 'sales' | 'next'>> {
+  const query = { ...filter, until: end?.until, limit: PAGE };
+  let { sales, next } = await call('search', query);
+  while (end !== null && next !== null && next > end.until && sales.length < end.rows + GROWTH_MAX) {
+    const page = await call('search', { ...query, before: next });
+    sales = [...sales, ...page.sales];
+    next = page.next;
+  }
+  return { sales, next };
 }

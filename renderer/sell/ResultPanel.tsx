@@ -99,7 +99,6 @@ function Content({
             {messages.result.cancelSale}
           </button>
           <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
-          <p className="result-id">{messages.result.request(state.pending.id)}</p>
         </>
       );
     case 'cancelling':
@@ -108,7 +107,6 @@ function Content({
           <Head icon={Hourglass} title={messages.result.cancelling} />
           <p>{messages.result.cancellingText}</p>
           <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
-          <p className="result-id">{messages.result.request(state.pending.id)}</p>
         </>
       );
     case 'cancelled':

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import type { EventState } from '../../shared/answers';
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView } from '../../shared/service';
+import { useSaleView } from '../api/queries';
 import { eventsHere, isAlone } from '../common/alone';
 import { useEffect, useLayoutEffect } from '../common/effects';
 import { money, narrowMoney, number } from '../common/format';
@@ -54,7 +55,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const { currency } = view.site;
   const obstacle = sale.unseen ? 'unseen' : obstacleTo({ ...order, view, events, event, sale: sale.state, desk: view.desk, currency });
   /** A sale that can't be undone without a reason or a manager. */
-  const [voiding, setVoiding] = useState<SaleView | null>(null);
+  const [voiding, setVoiding] = useState<string | null>(null);
+  const toRefund = useSaleView(voiding);
   /** A cart that is being paid by card. */
   const [charging, setCharging] = useState<Wanted | null>(null);
   const [opening, setOpening] = useState(false);
@@ -189,7 +191,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             undoneHere={sale.undoneHere}
             ordering={sale.unseen}
             onPrint={onPrint}
-            onUndo={(id) => void sale.undo(id).then(setVoiding)}
+            onUndo={(id) => void sale.undo(id).then((needsDialog) => needsDialog && setVoiding(id))}
             onBegin={(offer) => begin({ cart: offer, tender: again, hold: refused?.hold })}
             onChange={(changed) => {
               sale.dismiss();
@@ -212,7 +214,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         />
       </div>
       {opening && <DrawerDialog step="open" view={view} onDone={() => setOpening(false)} onClose={() => setOpening(false)} />}
-      {voiding !== null && <VoidDialog sale={voiding} view={view} onClose={() => setVoiding(null)} />}
+      {toRefund !== null && <VoidDialog sale={toRefund} view={view} onClose={() => setVoiding(null)} />}
       {charging !== null && (
         <ChargeDialog
           amount={totalOf(charging.cart) - cashPart(charging.tender, totalOf(charging.cart))}

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer, Reason } from '../../shared/answers';
+import { EMPTY_TILL } from '../../shared/constants';
 import type { SaleView } from '../../shared/service';
 import { type PendingSale, tillSchema } from '../../shared/till';
-import { afterAnswer, afterCancel, afterChange, mayBegin, offerOf, pendingOf, resumed, type SaleState, soldOf, withCancel } from './sale';
+import { afterAnswer, afterChange, mayBegin, offerOf, pendingOf, type SaleState, soldOf } from './sale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];
 const pending: PendingSale = { id: 'w1-x', order: { items, payment: { kind: 'cash' }, expects: 6000 } };
@@ -28,53 +29,20 @@ function refusal(reason: Reason, remaining?: number): Answer {
 }
 
 describe('a sale', () => {
-  it('is sold by the answer of a committed buy, also to a repeated request', () => {
-    expect(afterAnswer(selling, 'w1-x', sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
-    expect(afterAnswer(checking, 'w1-x', sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
-  });
-
-  it.each(['sold_out', 'not_enough', 'closed', 'expired', 'id_reused', 'unknown_event', 'unknown_category'] as const)(
-    'is refused for good by %s, which comes from the log',
-    (reason) => {
-      expect(afterAnswer(selling, 'w1-x', refusal(reason)).kind).toBe('refused');
-      expect(afterAnswer(checking, 'w1-x', refusal(reason)).kind).toBe('refused');
-    },
-  );
-
-  it.each(['no_majority', 'faulty', 'unreachable', 'bad_request'] as const)(
-    'is refused by %s at the first try, and unknown still after an earlier one (S19)',
-    (reason) => {
-      expect(afterAnswer(selling, 'w1-x', refusal(reason)).kind).toBe('refused');
-      expect(afterAnswer(checking, 'w1-x', refusal(reason))).toEqual(checking);
-    },
-  );
-
-  it('never fails because of a timeout, a lost answer or another request’s answer', () => {
-    for (const answer of [refusal('timeout'), null, { ok: true, op: 'stop' } as const]) {
-      expect(afterAnswer(selling, 'w1-x', answer)).toEqual(checking);
-      expect(afterAnswer(checking, 'w1-x', answer)).toEqual(checking);
-    }
-  });
-
-  it('has a new state object after each unanswered attempt, which restarts the timer', () => {
-    expect(afterAnswer(checking, 'w1-x', null)).not.toBe(checking);
-  });
-
-  it('ignores answers to other requests, and late ones', () => {
-    expect(afterAnswer(selling, 'w1-other', sold)).toBe(selling);
-    const refused = afterAnswer(selling, 'w1-x', refusal('sold_out'));
-    expect(afterAnswer(refused, 'w1-x', sold)).toBe(refused);
-    expect(afterAnswer({ kind: 'idle' }, 'w1-x', sold)).toEqual({ kind: 'idle' });
+  it('ends as sold, refused or cancelled', () => {
+    expect(afterAnswer(pending, sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
+    expect(afterAnswer(pending, refusal('sold_out')).kind).toBe('refused');
+    expect(afterAnswer(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
   });
 
   it('only blocks the next one while its outcome is unknown', () => {
     expect([selling, checking].map(mayBegin)).toEqual([false, false]);
-    const ends: SaleState[] = [{ kind: 'idle' }, afterAnswer(selling, 'w1-x', sold), afterAnswer(selling, 'w1-x', refusal('sold_out'))];
+    const ends: SaleState[] = [{ kind: 'idle' }, afterAnswer(pending, sold), afterAnswer(pending, refusal('sold_out'))];
     expect(ends.map(mayBegin)).toEqual([true, true, true]);
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offered = (reason: Reason, left: number) => offerOf(afterAnswer(selling, 'w1-x', refusal(reason, left)), []);
+    const offered = (reason: Reason, left: number) => offerOf(afterAnswer(pending, refusal(reason, left)), []);
     expect(offered('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offered('not_enough', 0)).toBeNull();
     expect(offered('no_majority', 3)).toBeNull();
@@ -98,17 +66,14 @@ describe('a sale', () => {
 });
 
 describe('after a reload', () => {
-  const kept = (state: SaleState) =>
-    tillSchema.parse(JSON.parse(JSON.stringify({ cart: [], hold: null, pending: pendingOf(state), last: null }))).pending;
+  const kept = (state: SaleState) => tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: pendingOf(state) }))).pending;
 
   it('a sale in progress continues with the same request id', () => {
     expect(kept(selling)).toEqual(pending);
-    expect(resumed(kept(checking))).toEqual(checking);
   });
 
   it('a finished sale is not continued', () => {
-    expect(kept(afterAnswer(selling, 'w1-x', sold))).toBeNull();
-    expect(resumed(null)).toEqual({ kind: 'idle' });
+    expect(kept(afterAnswer(pending, sold))).toBeNull();
   });
 
   it('the last sale is loaded from the log', () => {
@@ -145,40 +110,5 @@ describe('the last sale', () => {
   it('does not change a newer one', () => {
     for (const newer of [selling, { ...state, sold: { ...sold, sale: '3.1' } }] as const)
       expect(afterChange(newer, view('void', [true, true]))).toBe(newer);
-  });
-});
-
-describe('cancelling a sale', () => {
-  const cancelling: SaleState = { kind: 'cancelling', pending, cancel: 'c' };
-  const done: Answer = { ok: true, op: 'cancel', requestId: 'c', target: 'w1-x', sale: null, tickets: [], items: [], slot: 9 };
-
-  it('is only possible while the outcome is unknown', () => {
-    expect(withCancel(checking, 'c')).toEqual(cancelling);
-    for (const state of [{ kind: 'idle' }, selling, cancelling] as const) expect(withCancel(state, 'd')).toBe(state);
-  });
-
-  it('blocks the next sale, and continues after a reload', () => {
-    expect(mayBegin(cancelling)).toBe(false);
-    expect(resumed(pendingOf(cancelling))).toEqual(cancelling);
-    expect(resumed(pendingOf(checking))).toEqual(checking);
-    expect(resumed(null)).toEqual({ kind: 'idle' });
-  });
-
-  it('ends when the log says so, sold before or not (S22)', () => {
-    expect(afterCancel(cancelling, 'c', done)).toEqual({ kind: 'cancelled', pending });
-    expect(afterCancel(cancelling, 'c', { ...done, sale: '2.1' })).toEqual({ kind: 'cancelled', pending });
-    expect(afterAnswer(checking, 'w1-x', refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
-    expect(mayBegin({ kind: 'cancelled', pending })).toBe(true);
-  });
-
-  it('continues while nothing is known, and ignores answers to the sale itself', () => {
-    for (const answer of [null, refusal('timeout'), refusal('no_majority'), refusal('faulty')])
-      expect(afterCancel(cancelling, 'c', answer)).toEqual(cancelling);
-    expect(afterAnswer(cancelling, 'w1-x', sold)).toBe(cancelling);
-    expect(afterCancel(cancelling, 'another', done)).toBe(cancelling);
-  });
-
-  it('repeats the sale’s own request if the log refuses the cancel', () => {
-    expect(afterCancel(cancelling, 'c', refusal('printed'))).toEqual(checking);
   });
 });

@@ -1,5 +1,6 @@
 import type { Answer, EventState, Refusal } from '../../shared/answers';
 import type { BuyAnswer } from '../../shared/commands/buy';
+import { invariant } from '../../shared/invariant';
 import type { SaleView } from '../../shared/service';
 import type { PendingSale } from '../../shared/till';
 import { type Cart, countsByEvent, cutTo } from './cart';
@@ -13,7 +14,7 @@ export type SaleState =
   /** It may be sold. The kiosk asks again until the log answers. */
   | { readonly kind: 'checking'; readonly pending: PendingSale }
   /** The clerk has cancelled it. It may still be sold until the log has answered. */
-  | { readonly kind: 'cancelling'; readonly pending: PendingSale; readonly cancel: string }
+  | { readonly kind: 'cancelling'; readonly pending: PendingSale }
   /** The log says that it was not and never will be sold. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
   /** fresh: just sold, so its tickets are to be printed. False after a reload. */
@@ -24,67 +25,14 @@ export type SaleState =
 
 /** What to save for a reload: a sale without an answer. */
 export function pendingOf(state: SaleState): PendingSale | null {
-  switch (state.kind) {
-    case 'selling':
-    case 'checking':
-      return state.pending;
-    case 'cancelling':
-      return { ...state.pending, cancel: state.cancel };
-    case 'idle':
-    case 'cancelled':
-    case 'sold':
-    case 'undone':
-    case 'refused':
-      return null;
-  }
+  return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
 
-/** The state of a page that finds a saved sale. */
-export function resumed(pending: PendingSale | null): SaleState {
-  if (pending === null) return { kind: 'idle' };
-  const { cancel, ...sale } = pending;
-  return cancel === undefined ? { kind: 'checking', pending: sale } : { kind: 'cancelling', pending: sale, cancel };
-}
-
-/** The state after the answer to request `id`, or after a lost one (null). */
-export function afterAnswer(state: SaleState, id: string, answer: Answer | null): SaleState {
-  if ((state.kind !== 'selling' && state.kind !== 'checking') || state.pending.id !== id) return state;
-  const { pending } = state;
-  if (answer === null) return { kind: 'checking', pending };
-  // This answer belongs to another command.
-  if (answer.ok) return answer.op === 'buy' ? { kind: 'sold', sold: answer, fresh: true, printed: false } : { kind: 'checking', pending };
-  if (!isDefinite(answer, state.kind === 'checking')) return { kind: 'checking', pending };
-  return answer.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: answer, pending };
-}
-
-/** The state after the clerk has cancelled the sale, by request `cancel`. */
-export function withCancel(state: SaleState, cancel: string): SaleState {
-  return state.kind === 'checking' ? { kind: 'cancelling', pending: state.pending, cancel } : state;
-}
-
-/** The state after the answer to the cancel, or after a lost one (null). */
-export function afterCancel(state: SaleState, cancel: string, answer: Answer | null): SaleState {
-  if (state.kind !== 'cancelling' || state.cancel !== cancel) return state;
-  const { pending } = state;
-  if (answer?.ok === true && answer.op === 'cancel') return { kind: 'cancelled', pending };
-  // If it could not be cancelled, it was sold or refused. Its own answer will tell.
-  if (answer?.ok === false && isDefinite(answer, true)) return { kind: 'checking', pending };
-  return { kind: 'cancelling', pending, cancel };
-}
-
-/** Whether a refusal is final. A refusal that did not come from the log is only about this attempt: an earlier one may still be sold. */
-function isDefinite({ reason }: Refusal, triedBefore: boolean): boolean {
-  switch (reason) {
-    case 'timeout':
-      return false;
-    case 'no_majority':
-    case 'faulty':
-    case 'unreachable':
-    case 'bad_request':
-      return !triedBefore;
-    default:
-      return true;
-  }
+/** The state after the final response to a sale. */
+export function afterAnswer(pending: PendingSale, answer: Answer): SaleState {
+  if (!answer.ok) return answer.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: answer, pending };
+  invariant(answer.op === 'buy', `the response to a buy is that of a ${answer.op}`);
+  return { kind: 'sold', sold: answer, fresh: true, printed: false };
 }
 
 /**

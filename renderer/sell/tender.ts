@@ -1,8 +1,9 @@
 import { centsPerUnit } from '../../shared/money';
 import type { Payment } from '../../shared/payment';
+import type { Till } from '../../shared/till';
 
 /** The selected payment. For cash, null means the exact amount. By card, `cash` is the part that is paid in cash. */
-export type Tender = { readonly kind: 'cash'; readonly given: number | null } | { readonly kind: 'card'; readonly cash: number };
+export type Tender = Till['tender'];
 
 export const EXACT_CASH: Tender = { kind: 'cash', given: null };
 

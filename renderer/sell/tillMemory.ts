@@ -1,20 +1,15 @@
 import { EMPTY_TILL } from '../../shared/constants';
 import type { Till } from '../../shared/till';
-import { bridge, unwrap } from '../common/bridge';
+import { notify } from '../api/call';
+import { cached, queryClient } from '../api/queries';
 
-/** The cart and the current sale, saved by the main process. The page writes them with every change and reads them when it loads. */
-let till: Till = EMPTY_TILL;
-
-export async function loadTill(): Promise<void> {
-  till = await unwrap(bridge.till()).catch(() => EMPTY_TILL);
-}
-
+/** The cart and the current sale. The main process keeps them while the page reloads or the screen is locked. */
 export function rememberedTill(): Till {
-  return till;
+  return cached('till') ?? EMPTY_TILL;
 }
 
-/** The main process handles requests in order, so a sale is saved before it is sent. */
+/** The main process handles calls in order, so a sale is saved before it is sent. */
 export function keepTill(part: Partial<Till>): void {
-  till = { ...till, ...part };
-  void bridge.keepTill(till);
+  const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...part });
+  if (till !== undefined) notify('keepTill', till);
 }

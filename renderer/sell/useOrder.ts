@@ -50,12 +50,12 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
   const events = offered(all, now);
   const [cart, setCart] = useState<Cart>(() => rememberedTill().cart);
   const [heldBy, setHeldBy] = useState(() => rememberedTill().hold);
-  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [chosen, setChosen] = useState<Chosen | null>(cart.at(-1) ?? null);
   const [typing, setTyping] = useState(false);
-  const [tender, setTender] = useState<Tender>(EXACT_CASH);
+  const [tender, setTender] = useState(() => rememberedTill().tender);
   useEffect(() => {
-    keepTill({ cart: [...cart], hold: heldBy });
-  }, [cart, heldBy]);
+    keepTill({ cart: [...cart], hold: heldBy, tender });
+  }, [cart, heldBy, tender]);
 
   const preset = events.find(canBeSold) ?? events[0];
   // Keep the selected event: it must not change under the clerk's finger when it sells out.

@@ -2,12 +2,12 @@ import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
+import { useAction } from '../api/useAction';
 import { eraseCents, TillField, typeCents } from '../common/AmountPad';
 import { isAlone } from '../common/alone';
-import { bridge, unwrap } from '../common/bridge';
 import { Dialog } from '../common/Dialog';
 import { useEffect } from '../common/effects';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
 import { money } from '../common/format';
 import { Keypad } from '../common/Keypad';
 import { NetworkDialog } from '../common/NetworkDialog';
@@ -31,27 +31,17 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   /** Null until something was counted. */
   const [counts, setCounts] = useState<readonly number[] | null>(null);
   const [differs, setDiffers] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
   const counted = countedCents(pieces, counts ?? []);
-  const close = () => {
-    setBusy(true);
-    setSaid(null);
-    unwrap(bridge.execute({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } }))
-      .then(
-        (answer) => {
-          if (answer.ok && answer.op === 'shift') onDone(answer);
-          else if (!answer.ok) setSaid(refusalFault(answer));
-        },
-        (error: unknown) => setSaid(faultOf(error)),
-      )
-      .finally(() => setBusy(false));
+  const { run, busy, fault, dialog } = useAction(onClose);
+  const close = async () => {
+    const response = await run({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } });
+    if (response?.ok && response.op === 'shift') onDone(response);
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (busy || counts === null) return;
     if (differs) setDiffers(false);
-    else if (counted === shift.expected) close();
+    else if (counted === shift.expected) void close();
     else setDiffers(true);
   };
   const words = messages.shift.count;
@@ -78,14 +68,14 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
             setDiffers(false);
           }}
         />
-        <FaultLine fault={said} />
+        <FaultLine fault={fault} />
       </form>
       <div className="dialog-actions">
         <p className="count-total">
           {messages.shift.counted} <strong>{money(counted, currency)}</strong>
         </p>
         {differs && (
-          <button type="button" className="button button-danger" disabled={busy} onClick={close}>
+          <button type="button" className="button button-danger" disabled={busy} onClick={() => void close()}>
             {words.closeWith(money(counted, currency))}
           </button>
         )}
@@ -102,6 +92,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
           {differs ? words.again : words.done}
         </button>
       </div>
+      {dialog}
     </Dialog>
   );
 }

@@ -1,11 +1,13 @@
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/service';
+import { useAction } from '../api/useAction';
 import { AmountPad } from '../common/AmountPad';
 import { isAlone } from '../common/alone';
-import { bridge, unwrap } from '../common/bridge';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
+import { money } from '../common/format';
 import { NetworkDialog } from '../common/NetworkDialog';
+import { toast } from '../common/Toast';
 import { messages } from '../messages';
 
 export type Step = 'open' | 'in' | 'out';
@@ -21,34 +23,19 @@ interface DrawerDialogProps {
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState(0);
   const [reason, setReason] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const { run, busy, fault, dialog } = useAction(onClose);
   const moves = step !== 'open';
   const ready = !busy && (!moves || (cents > 0 && reason.trim() !== ''));
   const words = messages.shift.steps[step];
-  const submit = (event: FormEvent) => {
+  const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready) return;
-    setBusy(true);
-    setSaid(null);
-    unwrap(
-      bridge.execute({
-        op: 'shift',
-        action: step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() },
-      }),
-    ).then(
-      (answer) => {
-        setBusy(false);
-        if (answer.ok) onDone();
-        else setSaid(refusalFault(answer));
-      },
-      (error: unknown) => {
-        setBusy(false);
-        setSaid(faultOf(error));
-      },
-    );
+    const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
+    if (!(await run({ op: 'shift', action }))?.ok) return;
+    onDone();
+    if (moves) toast(messages.shift.moved[step](money(cents, view.site.currency)));
   };
-  if (isAlone(view) && !busy && said === null) return <NetworkDialog title={words.title} onClose={onClose} />;
+  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.text}</p>
@@ -60,13 +47,14 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
           </label>
         )}
         <AmountPad label={words.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
-        <FaultLine fault={said} />
+        <FaultLine fault={fault} />
       </form>
       <DialogActions close={messages.shift.cancel} onClose={onClose}>
         <button type="submit" form="drawer" className="button button-primary" disabled={!ready}>
           {words.done}
         </button>
       </DialogActions>
+      {dialog}
     </Dialog>
   );
 }

@@ -1,12 +1,13 @@
+import { useQuery } from '@tanstack/react-query';
 import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
+import { allows } from '../../shared/access';
 import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
-import { bridge, unwrap } from '../common/bridge';
+import { routeQuery } from '../api/queries';
 import { PdfButton } from '../common/ExportButton';
-import { useEffect } from '../common/effects';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
 import { logTime, money } from '../common/format';
 import { siteTime } from '../common/siteTime';
 import { messages } from '../messages';
@@ -25,29 +26,13 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const [counting, setCounting] = useState<ShiftView | null>(null);
   /** The shift that was just closed here, for its Z report. */
   const [closed, setClosed] = useState<ShiftView | null>(null);
-  const mayList = desk.clerk?.permissions.includes('reports') === true;
-  const [shifts, setShifts] = useState<readonly ShiftView[] | null>(null);
-  const [error, setError] = useState<Fault | null>(null);
+  const mayList = allows(desk, ['reports']);
+  const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
   const [looked, setLooked] = useState<number | null>(null);
-
-  const load = useCallback(() => {
-    if (!mayList) return;
-    unwrap(bridge.shifts({ before: null, limit: LISTED })).then(
-      (list) => {
-        setShifts(list);
-        setError(null);
-      },
-      (cause: unknown) => setError(faultOf(cause)),
-    );
-  }, [mayList]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what was applied since may have opened or closed one
-  useEffect(() => {
-    load();
-  }, [load, view.applied]);
 
   const listed = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
   // Prefer the shift from the list: it includes later cancellations.
-  const own = closed === null ? desk.shift : (listed(closed.shift) ?? closed);
+  const own = closed === null ? desk.shift : listed(closed.shift)?.closed ? listed(closed.shift) : closed;
   const shown = looked === null ? own : listed(looked);
   return (
     <div className="page shift">
@@ -55,7 +40,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
         <h2>{messages.shift.title}</h2>
         <div className="page-actions">
           {desk.shift === null ? (
-            <button type="button" className="button button-primary" disabled={desk.clerk === null} onClick={() => setStep('open')}>
+            <button type="button" className="button button-primary" disabled={!allows(desk, ['sell'])} onClick={() => setStep('open')}>
               {messages.shift.open}
             </button>
           ) : (
@@ -140,7 +125,6 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             setStep(null);
             setLooked(null);
             setClosed(null);
-            load();
           }}
           onClose={() => setStep(null)}
         />
@@ -155,7 +139,6 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             setCounting(null);
             setLooked(null);
             setClosed(closedBy(counting, answer, desk.clerk?.id ?? counting.clerk));
-            load();
           }}
           onClose={() => setCounting(null)}
         />

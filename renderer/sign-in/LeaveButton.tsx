@@ -2,11 +2,11 @@ import { Power } from 'lucide-react';
 import { useState } from 'react';
 import type { Answer } from '../../shared/answers';
 import type { KioskView } from '../../shared/service';
-import { ApprovalDialog, failed } from '../common/Approval';
-import { bridge, unwrap } from '../common/bridge';
+import { send } from '../api/call';
+import { windowMode } from '../api/queries';
+import { ApprovalDialog } from '../common/Approval';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { type Fault, FaultCode, refusalFault } from '../common/Fault';
-import { windowMode } from '../common/windowMode';
 import { messages } from '../messages';
 
 const STOP = { op: 'stop' } as const;
@@ -42,7 +42,7 @@ export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
         ) : (
           <ApprovalDialog
             request={STOP}
-            approvers={desk.clerks.filter(({ active, permissions }) => active && permissions.includes('kiosks'))}
+            needs="kiosks"
             words={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
             onEnd={end}
           />
@@ -71,7 +71,7 @@ export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
 
 /** Without clerks there is no PIN. */
 function ConfirmDialog({ onEnd }: { onEnd: (answer: Answer | null) => void }) {
-  const leave = async () => onEnd(await unwrap(bridge.execute(STOP)).catch((error: unknown) => failed(STOP, error)));
+  const leave = async () => onEnd(await send(STOP));
   return (
     <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>
       <p>{messages.leave.noClerks}</p>

@@ -1,9 +1,9 @@
 import { type FormEvent, useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
-import { bridge, unwrap } from '../common/bridge';
+import { useAction } from '../api/useAction';
 import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultLine, faultOf, refusalFault } from '../common/Fault';
+import { FaultLine } from '../common/Fault';
 import { Keypad } from '../common/Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../common/PinField';
 import { slugOf } from '../common/slug';
@@ -15,15 +15,13 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const [pin, setPin] = useState('');
   const [again, setAgain] = useState('');
   const [field, setField] = useState<'pin' | 'again'>('pin');
-  const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const { run, busy, fault, dialog } = useAction(onClose);
   const wrong = again.length >= pin.length && again !== pin;
   const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && again === pin;
 
-  const submit = (event: FormEvent) => {
+  const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready || busy) return;
-    setBusy(true);
     const action: ClerkRequest['action'] = {
       kind: 'add',
       target: slugOf(name, [], 'manager'),
@@ -32,17 +30,7 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
       pin,
       first: true,
     };
-    unwrap(bridge.execute({ op: 'clerk', action })).then(
-      (answer) => {
-        setBusy(false);
-        if (answer.ok) onClose();
-        else setSaid(refusalFault(answer));
-      },
-      (error: unknown) => {
-        setBusy(false);
-        setSaid(faultOf(error));
-      },
-    );
+    if ((await run({ op: 'clerk', action }))?.ok) onClose();
   };
 
   return (
@@ -75,13 +63,14 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
           onErase={() => (field === 'pin' ? setPin : setAgain)((old) => old.slice(0, -1))}
         />
         {wrong && again !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
-        <FaultLine fault={said} />
+        <FaultLine fault={fault} />
       </form>
       <DialogActions close={messages.setUp.later} onClose={onClose}>
         <button type="submit" form="set-up" className="button button-primary" disabled={!ready || busy}>
           {messages.setUp.create}
         </button>
       </DialogActions>
+      {dialog}
     </Dialog>
   );
 }

@@ -2,13 +2,12 @@ import { CircleAlert, Lock, UserRound } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { ClerkView } from '../../shared/clerks';
 import { DEMO_CLERK } from '../../shared/constants';
-import { saidOf, wordsOf } from '../../shared/said';
 import type { KioskView } from '../../shared/service';
 import type { SignIn } from '../../shared/session';
-import { bridge, unwrap } from '../common/bridge';
+import { useCall } from '../api/queries';
 import { useEffect } from '../common/effects';
 import type { Fault } from '../common/Fault';
-import { FaultText } from '../common/Fault';
+import { FaultLine, FaultText } from '../common/Fault';
 import { PIN_DIGITS_MIN, PinField } from '../common/PinField';
 import { messages } from '../messages';
 import { LeaveButton } from './LeaveButton';
@@ -24,22 +23,13 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const locked = desk.state === 'locked' ? desk.clerk : null;
   const [chosen, setChosen] = useState<string | null>(locked?.id ?? (active.length === 1 ? active[0]!.id : null));
   const [pin, setPin] = useState('');
-  const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState<Failure | null>(null);
+  const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = active.find(({ id }) => id === chosen) ?? null;
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (clerk === null || busy || pin.length < PIN_DIGITS_MIN) return;
-    setBusy(true);
-    setFailure(null);
-    unwrap(bridge.signIn({ clerk: clerk.id, pin }))
-      .catch((error: unknown): SignIn => ({ ok: false, reason: 'faulty', ...wordsOf(saidOf(error)) }))
-      .then((result) => {
-        setBusy(false);
-        setPin('');
-        if (!result.ok) setFailure(result);
-      });
+    mutate({ clerk: clerk.id, pin }, { onSettled: () => setPin('') });
   };
 
   return (
@@ -60,7 +50,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
               onChoose={() => {
                 setChosen(one.id);
                 setPin('');
-                setFailure(null);
+                reset();
               }}
             />
           ))}
@@ -76,7 +66,8 @@ export function SignInScreen({ view }: { view: KioskView }) {
             <button type="submit" className="button button-primary button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
               {busy ? messages.signIn.busy : locked?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
             </button>
-            <FailureLine failure={failure} />
+            <FailureLine failure={data?.ok === false ? data : null} />
+            <FaultLine fault={error} />
           </>
         )}
       </form>

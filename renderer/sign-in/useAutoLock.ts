@@ -1,4 +1,4 @@
-import { bridge } from '../common/bridge';
+import { notify } from '../api/call';
 import { useEffect } from '../common/effects';
 import { type Moment, stillMs } from './idle';
 
@@ -15,7 +15,7 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
     /** @returns whether the time is over */
     const look = () => {
       const over = stillMs(touched, now()) >= minutes * MS_PER_MINUTE;
-      if (over) void bridge.lock();
+      if (over) notify('lock');
       return over;
     };
     // If the lock is due, the touch only locks the screen.
@@ -23,11 +23,9 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
       if (!look()) touched = now();
     };
     const timer = setInterval(look, LOOK_MS);
-    const stop = bridge.onWoke(look);
     for (const name of TOUCHES) document.addEventListener(name, touch, { capture: true, passive: true });
     return () => {
       clearInterval(timer);
-      stop();
       for (const name of TOUCHES) document.removeEventListener(name, touch, { capture: true });
     };
   }, [minutes, signedIn]);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { SoldItem } from '../answers';
 import { backText, ticketWords } from '../ticketWords';
 import { quoted } from '../typedText';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { AnswerOf, Applied, LoggedDefinition, Needed } from './definition';
 import { commandFields, type RequestId, requestFields, requestIdSchema } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 
@@ -26,7 +26,13 @@ export interface CancelAnswer extends AnswerOf<CancelResult> {
 /** Cancels a request: it never takes effect. If it has already, its tickets go back to the pool. */
 export const cancel = {
   op: 'cancel',
-  permission: 'sell',
+  // Clerks cancel only open requests. A finished sale takes a refund, which the drawer's report shows.
+  permission: ({ target }: CancelRequest, who): Needed => {
+    const open = who.openCommand(target);
+    if (open === null) return 'operator';
+    if (open.op === 'change') return 'kiosks';
+    return open.clerk === who.id ? 'clerk' : 'clerks';
+  },
   notDone: 'cancelled',
   request,
   command,

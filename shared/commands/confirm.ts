@@ -25,7 +25,8 @@ export interface ConfirmResult extends Applied<'confirm'> {
  */
 export const confirm = {
   op: 'confirm',
-  permission: 'sell',
+  // Clerks print through the print queue. One who could take a claim back would get a second original.
+  permission: 'operator',
   notDone: 'noted',
   request,
   command,

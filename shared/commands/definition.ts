@@ -5,13 +5,15 @@ import type { Permission } from '../constants';
 import type { NotDone } from '../said';
 import type { RequestId } from './fields';
 
-/** What a command at the window needs: a permission, any signed-in clerk, or nobody. */
-export type Needed = Permission | 'clerk' | 'nobody';
+/** What a command at the window needs: a permission, any signed-in clerk, or the operator, whom no PIN replaces. */
+export type Needed = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, with the open shift. */
 export interface Who {
   readonly id: string;
   readonly shift: number | null;
+  /** Returns a command of this kiosk whose outcome is unknown, or null. */
+  readonly openCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
 }
 
 /**

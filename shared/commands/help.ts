@@ -4,7 +4,7 @@ import { alone } from './parsing';
 
 export const help = {
   op: 'help',
-  permission: 'nobody',
+  permission: 'clerk',
   request: z.strictObject({ op: z.literal('help') }),
   help: [{ use: 'help', does: 'this list' }],
   parse: (words) => alone('help', words),

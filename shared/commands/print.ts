@@ -22,7 +22,8 @@ export type PrintAnswer = AnswerOf<PrintResult>;
  */
 export const print = {
   op: 'print',
-  permission: 'sell',
+  // Clerks print through the print queue. One who could take a claim back would get a second original.
+  permission: 'operator',
   notDone: 'printed',
   request,
   command,

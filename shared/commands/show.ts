@@ -44,7 +44,7 @@ export interface ShowAnswer {
 
 export const show = {
   op: 'show',
-  permission: 'clerk',
+  permission: 'kiosks',
   request,
   help: [{ use: 'show [event] [--from SLOT] [--last N]', does: 'the state, then the committed log' }],
   parse(words): ShowRequest {

@@ -48,7 +48,7 @@ export interface StatusAnswer {
 
 export const status = {
   op: 'status',
-  permission: 'nobody',
+  permission: 'kiosks',
   request,
   help: [{ use: 'status [--watch]', does: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' }],
   parse(words): StatusRequest {

@@ -25,7 +25,7 @@ export interface VerifyAnswer {
 /** Checks a ticket without admitting anybody. Needs no network. */
 export const verify = {
   op: 'verify',
-  permission: 'nobody',
+  permission: 'clerk',
   request,
   help: [{ use: 'verify <code> [--event ID]', does: 'would it be let in? needs no network' }],
   parse(words): VerifyRequest {

@@ -1,6 +1,6 @@
 import type { Answer, Refusal } from '../../../shared/answers';
 import type { CodeCheck, TicketCode } from '../../../shared/codes';
-import type { AdmitRequest } from '../../../shared/commands/admit';
+import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
 import type { VerifyAnswer, VerifyRequest } from '../../../shared/commands/verify';
 import { dayOf } from '../../../shared/day';
 import type { Gate } from '../../../shared/gate';
@@ -18,8 +18,12 @@ export async function admit(request: AdmitRequest, approver: string | undefined,
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
   const gate = gateOf(request, parts);
-  const answer = await submitter.submit({ op: 'admit', ...base, ...ticket, gate, action, ...(manager ? { manager } : {}) }, timeoutMs);
-  return answer.ok ? answer : detailed(answer, ticket, parts);
+  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...(manager ? { manager } : {}) }, submitter, parts, timeoutMs);
+}
+
+export async function submitAdmit(command: AdmitCommand, submitter: Submitter, parts: KioskParts, timeoutMs?: number): Promise<Answer> {
+  const answer = await submitter.submit(command, timeoutMs);
+  return answer.ok ? answer : detailed(answer, command, parts);
 }
 
 /** Checks a code by its signature, and by the log as far as it is known here. */
@@ -56,7 +60,7 @@ function gateOf({ gate }: { readonly gate?: string | undefined }, { siteTime, ti
 }
 
 /** Adds when and where a ticket was used, when its sale was undone, or the date of its event. */
-function detailed(refusal: Refusal, { sale, event, number }: TicketCode, { tickets, timeZone }: KioskParts): Refusal {
+function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, { tickets, timeZone }: KioskParts): Refusal {
   const clock = (at: number) =>
     new Intl.DateTimeFormat('en-GB', { timeZone: timeZone(), dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {

@@ -43,7 +43,22 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
     secret: randomInt(1, SECRETS_END),
     ...submitter.drawer(base.clerk),
   };
-  const { timeoutMs = BUY_TIMEOUT_MS } = request;
+  return submitBuy(command, submitter, parts, request.timeoutMs);
+}
+
+/** Submits a saved buy again. @param restored an earlier process saved it */
+export async function resubmitBuy(command: BuyCommand, restored: boolean, submitter: Submitter, parts: KioskParts): Promise<Answer> {
+  const { requestId } = command;
+  const unready = await submitter.unready('buy', requestId);
+  if (unready !== null) return unready;
+  // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
+  if (restored && parts.escrow.ledger.ofRequest(requestId) === undefined && !(await parts.reads.confirm()))
+    return refusing('buy', requestId)('timeout', say('unknown_yet', requestId));
+  return submitBuy(command, submitter, parts);
+}
+
+async function submitBuy(command: BuyCommand, submitter: Submitter, parts: KioskParts, timeoutMs = BUY_TIMEOUT_MS): Promise<Answer> {
+  const { requestId } = command;
   const began = performance.now();
   const outcome = await submitter.outcome(command, timeoutMs);
   if ('ok' in outcome) {
@@ -54,6 +69,6 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
   // The sale was made by an earlier try. It may have been cancelled or voided since, in a part of the log that this kiosk does not
   // have yet, so ask a majority first.
   const left = Math.max(0, timeoutMs - (performance.now() - began));
-  if (!(await parts.reads.confirm(left))) return refuse('timeout', say('sold_and_unsure', requestId));
+  if (!(await parts.reads.confirm(left))) return refusing('buy', requestId)('timeout', say('sold_and_unsure', requestId));
   return resultAnswer('buy', requestId, parts.escrow.ledger.answer(command) ?? parts.tickets().answer(command) ?? outcome.result);
 }

@@ -6,11 +6,12 @@ import type { PrintRequest } from '../../../shared/commands/print';
 import type { ShiftRequest } from '../../../shared/commands/shift';
 import type { Request } from '../../../shared/requests';
 import { say } from '../../../shared/said';
+import type { Resubmit } from '../actions';
 import { hashPin } from '../pins';
 import { EXIT_MS } from '../timing';
-import { admit, verify } from './admit';
+import { admit, submitAdmit, verify } from './admit';
 import { refusing } from './answers';
-import { buy } from './buy';
+import { buy, resubmitBuy } from './buy';
 import { hold } from './hold';
 import { Membership } from './membership';
 import type { KioskParts } from './parts';
@@ -26,7 +27,7 @@ import { voidSale } from './void';
 /** Carries out requests whose permission has been checked. */
 export class Commands {
   readonly reprinter: Reprinter;
-  private readonly submitter: Submitter;
+  readonly submitter: Submitter;
   private readonly membership: Membership;
 
   constructor(private readonly parts: KioskParts) {
@@ -89,6 +90,21 @@ export class Commands {
       }
     }
   }
+
+  /** Submits the command of an earlier attempt again, unchanged. */
+  readonly resubmit: Resubmit = (command, restored, onProgress) => {
+    const { parts, submitter } = this;
+    switch (command.op) {
+      case 'buy':
+        return resubmitBuy(command, restored, submitter, parts);
+      case 'admit':
+        return submitAdmit(command, submitter, parts);
+      case 'change':
+        return this.membership.resubmit(command, onProgress);
+      default:
+        return submitter.submit(command);
+    }
+  };
 
   /** Saves a cancellation at once; it takes effect when the log has it. */
   private async cancel({ target, ...request }: CancelRequest, approver: string | undefined): Promise<Answer> {

@@ -43,6 +43,29 @@ export class Membership {
     const change = changeOf(kind, request, address);
     if (change === null) return refuse('bad_request', say('say_where', kiosk));
     const command: ChangeCommand = { op: 'change', ...base, change };
+    return (await this.parts.actions.save(command)) ?? this.submit(op, command, onProgress, request.timeoutMs);
+  }
+
+  /** Submits a saved change again, unless the log already has it. */
+  async resubmit(command: ChangeCommand, onProgress: (progress: ProgressAnswer) => void): Promise<Answer> {
+    const { requestId, change } = command;
+    const refuse = refusing('change', requestId);
+    const problem = this.parts.problem();
+    if (problem !== null) return refuse('faulty', wordsOf(problem));
+    if (!this.parts.tickets().answer(command)?.ok) return this.submit('change', command, onProgress);
+    if (change.kind === 'leader' && this.parts.replica().leader !== change.kiosk)
+      return refuse('not_allowed', say('not_leading', change.kiosk));
+    return this.changed('change', requestId, change.kiosk, null);
+  }
+
+  private async submit(
+    op: 'add_kiosk' | 'change',
+    command: ChangeCommand,
+    onProgress: (progress: ProgressAnswer) => void,
+    timeoutMs = CHANGE_TIMEOUT_MS,
+  ): Promise<Answer> {
+    const { requestId, change } = command;
+    const refuse = refusing(op, requestId);
     this.parts.learnAddress(command);
     let reported = '';
     const review = () => {
@@ -53,15 +76,15 @@ export class Membership {
     };
     const report = setInterval(review, REVIEW_MS);
     review();
-    const outcome = await this.parts.openRequests.start(command, request.timeoutMs ?? CHANGE_TIMEOUT_MS);
+    const outcome = await this.parts.openRequests.start(command, timeoutMs);
     clearInterval(report);
     if (outcome.kind !== 'applied') {
       const [reason, words] =
-        outcome.kind === 'no_majority' ? [outcome.kind, this.unchanged()] : unanswered(outcome, base.requestId, 'changed', this.parts);
-      return refuse(reason, outcome.kind === 'timeout' && adding ? this.stillTrying(command) : words);
+        outcome.kind === 'no_majority' ? [outcome.kind, this.unchanged()] : unanswered(outcome, requestId, 'changed', this.parts);
+      return refuse(reason, outcome.kind === 'timeout' && change.kind === 'add' ? this.stillTrying(command) : words);
     }
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
-    return this.changed(op, base.requestId, kiosk, outcome.slot);
+    return this.changed(op, requestId, change.kiosk, outcome.slot);
   }
 
   private changed(op: 'add_kiosk' | 'change', requestId: string, kiosk: number, slot: Slot | null): ChangeAnswer {

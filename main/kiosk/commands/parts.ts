@@ -7,6 +7,7 @@ import type { Command, HeldBack } from '../../../shared/values';
 import type { Escrow } from '../../engine';
 import type { ReplicaView } from '../../paxos';
 import type { Tickets } from '../../tickets';
+import type { Actions } from '../actions';
 import type { Addresses } from '../addresses';
 import type { History } from '../history';
 import type { OpenRequests } from '../openRequests';
@@ -36,6 +37,7 @@ export interface KioskParts {
   /** Whether the site file revokes the certificate with this serial number. */
   readonly isRevoked: (serial: string) => boolean;
   readonly history: History;
+  readonly actions: Pick<Actions, 'save'>;
   readonly reads: Reads;
   readonly openRequests: OpenRequests;
   /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */

@@ -67,6 +67,8 @@ export class Submitter {
     // Not final: another kiosk may know this request, if this one is behind.
     if (this.parts.tickets().isTooNew(command) && this.parts.tickets().answer(command) === null)
       return refusing(op, requestId)('no_majority', say('not_yet'));
+    const unsaved = await this.parts.actions.save(command);
+    if (unsaved !== null) return unsaved;
     const outcome = await this.parts.openRequests.start(command, timeoutMs);
     if (outcome.kind === 'applied') return outcome;
     return refusing(op, requestId)(...unanswered(outcome, requestId, loggedDefinitionOf(op).notDone, this.parts));

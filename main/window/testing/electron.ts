@@ -34,7 +34,7 @@ export class FakeWindow extends EventEmitter {
 }
 
 type Asked = { readonly senderFrame: FakeFrame | null };
-type Handler = (event: Asked, argument?: unknown) => Promise<unknown>;
+type Handler = (event: Asked, route: string, argument?: unknown) => Promise<unknown>;
 export interface MenuEntry {
   readonly role?: string;
   readonly submenu?: readonly MenuEntry[];

@@ -1,0 +1,28 @@
+import { randomUUID } from 'node:crypto';
+import type { Page } from '@playwright/test';
+import type { Arguments, Result, RouteName } from '../renderer/api/call';
+import type { Answer } from '../shared/answers';
+import { isChanging, type Request } from '../shared/requests';
+import { Told } from '../shared/said';
+import type { Settings } from '../shared/settings';
+
+/** Calls a route from the page, behind the back of its screens. @throws Told if the main process refuses */
+export async function call<N extends RouteName>(page: Page, route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
+  const reply = await page.evaluate(([name, given]) => window.kiosk.call(name, given), [route, argument] as [string, unknown]);
+  if (!reply.ok) throw new Told(reply.error);
+  return reply.value as Result<N>;
+}
+
+/** Makes a request as the signed-in clerk, and acknowledges its outcome. */
+export async function execute(page: Page, request: Request): Promise<Answer> {
+  if (!isChanging(request)) return call(page, 'execute', request);
+  const { id = randomUUID() } = request;
+  const response = await call(page, 'execute', { ...request, id });
+  await call(page, 'acknowledge', id);
+  return response;
+}
+
+/** The page uses these settings after its next reload. */
+export async function saveSettings(page: Page, settings: Partial<Settings>): Promise<void> {
+  for (const [name, value] of Object.entries(settings)) await call(page, 'setSetting', { [name]: value });
+}

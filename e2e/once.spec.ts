@@ -1,0 +1,236 @@
+import type { Locator, Page } from '@playwright/test';
+import type { BuyAnswer } from '../shared/commands/buy';
+import type { ShowAnswer } from '../shared/commands/show';
+import { CALL_CHANNEL } from '../shared/ipc';
+import { call, execute } from './api';
+import { chip, createManager, go, openShift, signIn, signOut, typeAmount } from './clerk';
+import { type Cluster, expect, result, test } from './cluster';
+import { cleanInThemes, tidy } from './looks';
+
+/** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
+
+test.describe.configure({ timeout: 300_000 });
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true }).last();
+const dialog = (page: Page) => page.getByRole('dialog').last();
+const checking = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
+
+async function openSite(cluster: Cluster): Promise<Page> {
+  cluster.runHeadless(2, 3);
+  const { page } = await cluster.open(1);
+  await cluster.selling(1);
+  return page;
+}
+
+/** Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. */
+async function stallNextChange(cluster: Cluster): Promise<void> {
+  await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
+  await cluster.stallAtNextAction(1, cluster.headless.slice(0, 2));
+  await cluster.kiosk(1).app.evaluate(({ ipcMain }, channel) => {
+    type Handler = (event: unknown, route: string, argument: object) => unknown;
+    const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
+    const handle = handlers.get(channel)!;
+    handlers.set(channel, (event, route, argument) => {
+      if (route !== 'execute' || !('id' in argument)) return handle(event, route, argument);
+      handlers.set(channel, handle);
+      return handle(event, route, { ...argument, timeoutMs: 500 });
+    });
+  }, CALL_CHANNEL);
+}
+
+function resume(cluster: Cluster): void {
+  for (const child of cluster.headless) child.kill('SIGCONT');
+}
+
+/** The number of different requests in the log, apart from those of the print queue. */
+async function requestsInLog(cluster: Cluster): Promise<number> {
+  const { log } = (await cluster.ask(1, { op: 'show' })) as ShowAnswer;
+  return new Set(
+    log.flatMap(({ commands }) => commands.filter(({ op }) => op !== 'print' && op !== 'confirm').map(({ requestId }) => requestId)),
+  ).size;
+}
+
+/** Taps twice during a stall, expects `waiting`, ends the stall, and expects `outcome` and one new request in the log. */
+async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting = checking(cluster.page(1))): Promise<void> {
+  const page = cluster.page(1);
+  const before = await requestsInLog(cluster);
+  await stallNextChange(cluster);
+  await tap.dblclick();
+  await expect(waiting).toBeVisible();
+  await expect.poll(async () => (await call(page, 'actions')).actions).toMatchObject([{ response: null }]);
+  await expect(page.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
+  await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
+  resume(cluster);
+  await expect(outcome).toBeVisible();
+  await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
+  expect(await requestsInLog(cluster)).toBe(before + 1);
+}
+
+async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: number): Promise<Locator> {
+  await button(page, step).click();
+  await dialog(page).getByLabel('Reason').fill('Bank');
+  await typeAmount(page, 'Amount', cents);
+  return button(page, 'Confirm');
+}
+
+async function fillRefundDialog(page: Page): Promise<Locator> {
+  await go(page, 'Sales');
+  await page.getByTestId('sales').getByRole('button').first().click();
+  await button(page, 'Refund').click();
+  await button(page, 'Customer changed their mind').click();
+  return button(page, 'Refund the sale');
+}
+
+test('the actions of the counter and the gate', async ({ cluster }) => {
+  const page = await openSite(cluster);
+  const text = (words: string) => page.getByText(words).first();
+  const report = (words: string) => page.getByTestId('shift-report').filter({ hasText: words });
+  await button(page, 'Create a manager').click();
+  await page.getByLabel('Name').fill('Maria');
+  for (const label of ['PIN, 4 to 12 digits', 'Repeat the PIN']) await page.getByLabel(label).fill('4711');
+  await stalled(cluster, button(page, 'Create'), chip(page, 'Maria'));
+
+  await go(page, 'Shift');
+  await button(page, 'Open a shift').click();
+  await typeAmount(page, 'Float', 10_000);
+  await stalled(cluster, button(page, 'Open'), report('X report'));
+  await stalled(cluster, await fillDrawerDialog(page, 'Pay in', 10_000), text('$100.00 paid in.'));
+  await stalled(cluster, await fillDrawerDialog(page, 'Pay out', 5_000), report('Expected in the drawer$150.00'));
+
+  await go(page, 'Holds');
+  await button(page, 'Hold tickets').click();
+  await page.getByLabel('Name').fill('Smith');
+  await stalled(cluster, button(page, 'Hold'), page.locator('.open-row'));
+  await stalled(cluster, button(page, 'Release the hold for Smith'), page.locator('.empty'));
+
+  await go(page, 'Sell');
+  await button(page, '2').click();
+  await stalled(cluster, page.locator('.sell-button'), button(page, 'Later'), result(page).getByText('Checking', { exact: true }));
+  await button(page, 'Later').click();
+  await stalled(cluster, button(page, 'Undo'), page.getByTestId('change-due').getByText('$24.00'));
+
+  const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyAnswer;
+  await execute(page, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });
+  const tickets = await call(page, 'tickets', sale);
+  const verdict = (title: string) => page.getByTestId('verdict').getByRole('heading', { name: title });
+  const scan = async (code: string, outcome: string) => {
+    await page.getByLabel('Scan a ticket').fill(code);
+    await stalled(cluster, page.locator('.gate-form [type=submit]'), verdict(outcome), verdict('Checking'));
+  };
+  await go(page, 'Gate');
+  await scan(tickets[0]!.code, 'Checked in');
+  await stalled(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
+  await execute(page, { op: 'admit', code: tickets[1]!.code });
+  await page.locator('.gate-form .segment').nth(1).click();
+  await scan(tickets[1]!.code, 'Checked out');
+
+  await go(page, 'Sales');
+  await page.getByTestId('sales').getByRole('button').first().click();
+  await button(page, 'Change payment').click();
+  await stalled(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
+  await stalled(cluster, await fillRefundDialog(page), text('Give back $36.00'));
+
+  await go(page, 'Shift');
+  await button(page, 'Count and close').click();
+  await typeAmount(page, 'Other amount', 15_000);
+  await stalled(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
+});
+
+test('the actions of a manager', async ({ cluster }) => {
+  const page = await openSite(cluster);
+  const text = (words: string) => page.getByText(words).first();
+  await createManager(page, 'Maria', '4711');
+  await go(page, 'Events');
+  await button(page, 'New event').click();
+  await dialog(page).getByLabel('Name').first().fill('Derby');
+  await stalled(cluster, button(page, 'Save'), text('Derby was saved.'));
+  await button(page, 'Edit final').click();
+  await page.getByLabel('Total tickets').fill('20');
+  await stalled(cluster, button(page, 'Save'), text('final was saved.'));
+  await button(page, 'Stop sales for final').click();
+  await stalled(cluster, button(page, 'Stop sales'), text('final is closed.'));
+  await stalled(cluster, button(page, 'Open final'), text('final is on sale.'));
+  await button(page, 'Edit final').click();
+  await button(page, 'Cancel this event').click();
+  await stalled(cluster, button(page, 'Cancel this event'), text('final is cancelled.'));
+
+  await go(page, 'Clerks');
+  await button(page, 'New clerk').click();
+  await page.getByLabel('Name').fill('Ann');
+  await page.getByLabel('PIN, 4 to 12 digits').fill('1111');
+  await stalled(cluster, button(page, 'Save'), text('Ann was saved'));
+  await page.getByTestId('clerk-ann').getByRole('button').click();
+  await page.getByLabel('Name').fill('Anna');
+  await stalled(cluster, button(page, 'Save'), text('Anna was saved'));
+
+  await go(page, 'Console');
+  await page.getByRole('textbox', { name: 'Command' }).fill('shift open 100 --timeout 500');
+  await stalled(
+    cluster,
+    page.locator('main [type=submit]'),
+    page.locator('.console-entry', { hasText: 'shift 1' }),
+    text('1 action is being checked'),
+  );
+
+  await go(page, 'Kiosks');
+  cluster.runHeadless(4);
+  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
+  const working = page.locator('[data-state=working]');
+  await stalled(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), working);
+  await stalled(cluster, button(page, 'Make kiosk 4 the leader'), text('Kiosk 4 is now the leader'), working);
+  await button(page, 'Remove kiosk 4').click();
+  await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
+});
+
+test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }, info) => {
+  let page = await openSite(cluster);
+  await createManager(page, 'Maria', '4711');
+  await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
+  await signOut(page, 'Maria');
+  await signIn(page, 'Ann', '1111');
+  await openShift(page, 20_000);
+  const look = async (name: string) => {
+    await tidy(page, name);
+    await cleanInThemes(page, name);
+    await page.screenshot({ path: info.outputPath(`${name}.png`) });
+  };
+
+  await stallNextChange(cluster);
+  await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
+  await expect(checking(page)).toBeVisible();
+  await look('checking');
+  await button(page, 'Continue working').click();
+  await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
+  await expect(dialog(page)).toContainText('The same action is still being checked');
+  await page.reload();
+  await expect(page.getByTestId('open-sales')).toContainText('1 action is being checked');
+  resume(cluster);
+  await expect(page.getByTestId('delayed-action')).toContainText('Done · $50.00 paid out');
+  await button(page, 'OK').click();
+  await expect(dialog(page)).toBeHidden();
+
+  await stallNextChange(cluster);
+  await button(page, '3').click();
+  await page.locator('.sell-button').click();
+  await expect(result(page)).toHaveAttribute('data-state', 'checking');
+  await call(page, 'lock');
+  resume(cluster);
+  await cluster.selling(1);
+  await signIn(page, 'Ann', '1111');
+  await button(page, 'Later').click();
+  await expect(result(page)).toContainText('Tickets 1-3');
+
+  // The manager's approval is saved with the refund. Nobody enters that PIN again.
+  await (await fillRefundDialog(page)).click();
+  await dialog(page).getByLabel('PIN').fill('4711');
+  await stallNextChange(cluster);
+  await page.keyboard.press('Enter');
+  await expect(checking(page)).toBeVisible();
+  await cluster.close(1);
+  resume(cluster);
+  ({ page } = await cluster.open(1));
+  await signIn(page, 'Ann', '1111');
+  await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
+  await look('outcome');
+  expect((await call(page, 'view')).desk.shift).toMatchObject({ expected: 15_000 });
+});

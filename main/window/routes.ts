@@ -1,0 +1,232 @@
+import type { BrowserWindow } from 'electron';
+import { z } from 'zod';
+import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/access';
+import { kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { requestIdSchema, saleIdSchema, ticketsSchema } from '../../shared/commands/fields';
+import { EMPTY_TILL } from '../../shared/constants';
+import type { RouteTable, WindowMode } from '../../shared/ipc';
+import { PAPERS, PRINT_ANSWERS } from '../../shared/printing';
+import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/reports';
+import { isChanging, type PageRequest, requestSchema } from '../../shared/requests';
+import { told } from '../../shared/said';
+import type { Actor, KioskView } from '../../shared/service';
+import { signInSchema } from '../../shared/session';
+import { type Settings, settingsSchema } from '../../shared/settings';
+import { nameIdSchema } from '../../shared/site';
+import { type Till, tillSchema } from '../../shared/till';
+import type { RunningKiosk } from '../kiosk';
+import { type PageParts, type PrintQueue, ticketDocuments } from '../printing';
+import { holds, type TicketName } from '../printing/ticketNames';
+import { runLine } from './consoleLine';
+import { openPath } from './electron';
+import { writeExport, writeFresh } from './exports';
+import type { HiddenPage } from './hiddenPage';
+import type { OpenSales } from './openSales';
+import { route } from './router';
+import type { SettingsFile } from './settings';
+
+export interface RouteDeps {
+  readonly window: BrowserWindow;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'reports' | 'actions'>;
+  readonly exportFolder: string;
+  readonly queue: PrintQueue;
+  readonly openSales: Pick<OpenSales, 'view'>;
+  readonly printPage: Pick<HiddenPage, 'warm'>;
+  readonly pages: () => PageParts;
+  readonly mode: WindowMode;
+}
+
+/** The route table of a kiosk's window. The page takes its types from it. */
+export type KioskRoutes = ReturnType<typeof startRoutes> & ReturnType<typeof runningRoutes>;
+
+const CLERK: Actor = { kind: 'clerk', approval: null };
+
+const nothing = z.void();
+const pageRequest = requestSchema.refine(
+  (request) => !isChanging(request) || request.id !== undefined,
+  'a change needs an id',
+) as z.ZodType<PageRequest>;
+/** A printer of null means "PDF to a folder". */
+const printChoice = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
+/** By default all tickets of the sale. */
+const printOrder = printChoice.extend({ sale: saleIdSchema, tickets: ticketsSchema.optional(), receipt: z.boolean().optional() });
+
+/** Who may change each setting. */
+const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
+  language: 'anyone',
+  theme: 'anyone',
+  sound: 'clerk',
+  lockMinutes: 'clerk',
+  printsAtOnce: PRINT_ACCESS,
+  gate: ['admit'],
+};
+const oneSetting = settingsSchema
+  .partial()
+  .refine((change) => Object.keys(change).length === 1 && !Object.values(change).includes(undefined), 'change one setting') as z.ZodType<
+  Partial<Settings>
+>;
+
+/** The routes that the page needs for its first picture. They are served while the kiosk is still starting. */
+export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' | 'session'>, settings: SettingsFile, mode: WindowMode) {
+  let kept = { till: EMPTY_TILL, clerk: '' };
+  return {
+    view: route('anyone', nothing, () => redact(service.view())),
+    windowMode: route('anyone', nothing, () => mode),
+    settings: route('anyone', nothing, () => settings.get()),
+    setSetting: route(
+      (change) => SETTING_ACCESS[Object.keys(change)[0] as keyof Settings],
+      oneSetting,
+      (change) => settings.set({ ...settings.get(), ...change }),
+    ),
+    /** The next clerk takes over the cart, but not the open sale. */
+    till: route(
+      ['sell'],
+      nothing,
+      (): Till => (kept.clerk === session.clerk?.id ? kept.till : { ...kept.till, pending: null, last: null }),
+    ),
+    keepTill: route(['sell'], tillSchema, (till) => {
+      kept = { till, clerk: session.clerk!.id };
+    }),
+  } satisfies RouteTable;
+}
+
+/** All other routes. Each row says who may call it, what it takes, and what it does. */
+export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, printPage, pages, mode }: RouteDeps) {
+  const { service, session, reports, actions } = kiosk;
+  /** The newest export. Only the clerk who made it may open it. */
+  let exported: { readonly file: string; readonly clerk: string } | null = null;
+  const clerk = () => session.clerk!.id;
+  /** Clerks see their own actions, and managers see those of all clerks. */
+  const isVisible = (owner: string) => owner === clerk() || allows(session.view(), ['clerks']);
+  const findSale = (id: string) => {
+    const found = service.sale(id);
+    if (found === null) throw told('not_committed', id);
+    return found;
+  };
+  /** Whoever sells may print originals. A copy needs the permission to reprint. */
+  const printAccess = (id: string, tickets: readonly TicketName[] | undefined, receipt = false): Access => {
+    const { items = [], receipts = 0 } = service.sale(id) ?? {};
+    const claimed = items.flatMap(({ event, tickets: numbers, printed }) =>
+      numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
+    );
+    const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || holds(tickets, ticket));
+    return isCopy ? ['reprint'] : PRINT_ACCESS;
+  };
+  const isTicketFile = (file: string) => queue.view().jobs.some((job) => job.file === file);
+
+  return {
+    /** Also unlocks the screen. */
+    signIn: route('anyone', signInSchema, (who) => session.signIn(who.clerk, who.pin)),
+    signOut: route('clerk', nothing, () => session.signOut()),
+    lock: route('anyone', nothing, () => session.lock()),
+
+    /** Each command has a permission of its own (shared/commands), which the session checks. */
+    execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
+    /** The same with a manager's PIN, which can also stop a locked kiosk. */
+    approve: route(
+      ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
+      z.strictObject({ request: pageRequest, approval: signInSchema }),
+      ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
+    ),
+    console: route(['kiosks'], z.string().max(2_000), (line) =>
+      runLine((request, onProgress) => service.handle(request, CLERK, onProgress), line, service.currency),
+    ),
+    actions: route('clerk', nothing, () => actions.view(isVisible)),
+    /** The clerk has seen the outcome of this action. Returns the remaining actions. */
+    acknowledge: route('clerk', requestIdSchema, (id) => {
+      actions.acknowledge(id, isVisible);
+      return actions.view(isVisible);
+    }),
+
+    /** Whether a majority confirms that this kiosk is up to date; if not, the age of its data. */
+    freshness: route('anyone', nothing, async () => {
+      const shown = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
+      return shown.ok && shown.op === 'show' ? { confirmed: shown.confirmed, ageSeconds: shown.ageSeconds ?? 0 } : null;
+    }),
+    log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
+      service.log(from, limit),
+    ),
+    membershipChanges: route(['kiosks'], nothing, () => reports.membershipChanges()),
+    sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
+    search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
+    report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
+    /** The shifts below number `before`, newest first. */
+    shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
+      reports.shifts(before, limit),
+    ),
+
+    exportCsv: route(['reports'], exportSchema, async (query) => {
+      const by = clerk();
+      const written = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
+      exported = { file: written.file, clerk: by };
+      return written;
+    }),
+    /** Saves the report on the screen under this name, and returns the path. */
+    exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
+      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await windowToPdf(window)) };
+      return exported.file;
+    }),
+    /** Opens an export or a PDF of tickets in the desktop's program for it. */
+    openFile: route(
+      (file) => (isTicketFile(file) ? PRINT_ACCESS : ['sell', 'reports']),
+      z.string().max(4_096),
+      async (file) => {
+        // Any other path could start a program. At a locked counter, so could the viewer.
+        const allowed = mode !== 'counter' && (isTicketFile(file) || (file === exported?.file && clerk() === exported.clerk));
+        if (!allowed || (await openPath(file)) !== '') throw told('file_not_opened', file);
+      },
+    ),
+
+    /** Previews of a sale's tickets. */
+    tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
+      // Somebody who looks at tickets will probably print them.
+      printPage.warm();
+      return ticketDocuments(findSale(id), pages());
+    }),
+    /** Returns the ids of the new jobs. */
+    print: route(
+      ({ sale, tickets, receipt }) => printAccess(sale, tickets, receipt),
+      printOrder,
+      (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: clerk() }),
+    ),
+    /** A clerk's decision about a job in the queue. */
+    printAnswer: route(
+      ({ id, answer }) => {
+        const job = queue.view().jobs.find((other) => other.id === id);
+        // Clerks may always finish their own failed print.
+        return answer === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
+          ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
+          : PRINT_ACCESS;
+      },
+      z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_ANSWERS) }),
+      ({ id, answer }) => queue.answer(id, answer),
+    ),
+    printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
+    printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),
+    openSales: route(PRINT_ACCESS, nothing, () => openSales.view()),
+
+    /** In the demo, opens the window of another kiosk: scripts/start.mjs reads this line. */
+    startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
+      if (mode === 'demo') process.stdout.write(`start ${id}\n`);
+    }),
+  } satisfies RouteTable;
+}
+
+/** Leaves out what the current session may not see: customers' names, the cash in the drawer, and pending requests. */
+function redact(view: KioskView): KioskView {
+  const { desk, events, pending } = view;
+  return {
+    ...view,
+    events: allows(desk, ['sell'])
+      ? events
+      : events.map((event) => (event.holds ? { ...event, holds: event.holds.map((hold) => ({ ...hold, for: '' })) } : event)),
+    desk: allows(desk, 'clerk') ? desk : { ...desk, shift: null },
+    pending: allows(desk, ['kiosks']) ? pending : [],
+  };
+}
+
+async function windowToPdf(window: BrowserWindow) {
+  const colour = window.getBackgroundColor();
+  window.setBackgroundColor('#ffffff');
+  return window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }).finally(() => window.setBackgroundColor(colour));
+}

@@ -1,0 +1,43 @@
+// biome-ignore-all lint/style/noRestrictedImports: only the types of the route tables are imported
+import type { AssistantRoutes } from '../../main/window/firstStart';
+import type { KioskRoutes } from '../../main/window/routes';
+import type { Answer } from '../../shared/answers';
+import type { Bridge, RouteArgument, RouteResult } from '../../shared/ipc';
+import type { PageRequest } from '../../shared/requests';
+import { saidOf, Told, wordsOf } from '../../shared/said';
+import type { Approval } from '../../shared/session';
+
+declare global {
+  interface Window {
+    /** Set by the preload script. */
+    readonly kiosk: Bridge;
+  }
+}
+
+type Routes = KioskRoutes & AssistantRoutes;
+export type RouteName = keyof Routes;
+export type Argument<N extends RouteName> = RouteArgument<Routes[N]>;
+export type Result<N extends RouteName> = RouteResult<Routes[N]>;
+/** The argument as a parameter list, so that routes without one can leave it out. */
+export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] : [Argument<N>];
+
+/**
+ * Calls a route of the main process once. Screens read with `useRoute` and change the log with `useAction`.
+ * @throws Told with the main process's message if it refuses
+ */
+export async function call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
+  const reply = await window.kiosk.call(route, argument);
+  if (!reply.ok) throw new Told(reply.error);
+  return reply.value as Result<N>;
+}
+
+/** Calls a route whose result nobody needs. A refusal means that the screen was locked in the meantime, and is ignored. */
+export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>): void {
+  call(route, ...argument).catch(() => undefined);
+}
+
+/** Sends a request, with or without a manager's PIN. Never throws: an error becomes a refusal. */
+export function send(request: PageRequest, approval?: Approval): Promise<Answer> {
+  const response = approval === undefined ? call('execute', request) : call('approve', { request, approval });
+  return response.catch((error: unknown) => ({ ok: false, op: request.op, reason: 'faulty', ...wordsOf(saidOf(error)) }));
+}

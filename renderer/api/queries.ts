@@ -1,0 +1,97 @@
+import { notifyManager, type Query, QueryClient, queryOptions, replaceEqualDeep, useMutation, useQuery } from '@tanstack/react-query';
+import type { WindowMode } from '../../shared/ipc';
+import type { KioskView } from '../../shared/service';
+import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
+
+/** The shortest time between two fetches of a query. A busy site changes far more often. */
+const REFETCH_MS = 250;
+
+/**
+ * The page's only cache. A query follows the log unless its `staleTime` is 'static', and is dropped when no screen uses it. The main
+ * process is reachable without a network, so `networkMode` is 'always'.
+ */
+export const queryClient = new QueryClient({
+  defaultOptions: {
+    queries: { networkMode: 'always', retry: false, gcTime: 0, staleTime: Infinity, refetchOnWindowFocus: false },
+    mutations: { networkMode: 'always', gcTime: 0 },
+  },
+});
+// By default a result waits for a timer before it is drawn.
+notifyManager.setScheduler(queueMicrotask);
+
+/** The main process sends each new result of these routes. */
+const PUSHED: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
+/** These are loaded before the first picture, and kept. */
+export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
+
+for (const route of PUSHED) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
+for (const route of PRELOADED)
+  queryClient.setQueryDefaults([route], { ...queryClient.getQueryDefaults([route]), staleTime: 'static', gcTime: Infinity });
+
+/** A response and a push may overtake each other. */
+function keepNewer(old: unknown, next: unknown): unknown {
+  const version = (data: unknown) => (data as { version: number } | undefined)?.version ?? 0;
+  return version(old) > version(next) ? old : replaceEqualDeep(old, next);
+}
+
+/** Returns the options that read a route with `useQuery` and its relatives. */
+export function routeQuery<N extends RouteName>(route: N, ...argument: Arguments<N>) {
+  return queryOptions<Result<N>>({ queryKey: [route, ...argument], queryFn: () => call(route, ...argument) });
+}
+
+/** Reads a route, and keeps the result up to date. */
+export function useRoute<N extends RouteName>(route: N, ...argument: Arguments<N>) {
+  return useQuery(routeQuery(route, ...argument));
+}
+
+/** Reads a sale, and keeps it up to date. Returns null for no id, for an unknown one, and while loading. */
+export function useSaleView(id: string | null) {
+  return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null }).data ?? null;
+}
+
+/** Calls a route that changes something on this machine. Changes of the log take `useAction`. */
+export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(route: N) {
+  return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
+}
+
+/** Returns the last result of a route without an argument. */
+export function cached<N extends RouteName>(route: N): Result<N> | undefined {
+  return queryClient.getQueryData([route]);
+}
+
+export function windowMode(): WindowMode {
+  return cached('windowMode') ?? 'plain';
+}
+
+/** Changes whenever somebody else uses the window, or the clerk's permissions change. */
+export function sessionKey({ desk: { state, clerk } }: KioskView): string {
+  return [state, clerk?.id, clerk?.permissions].join();
+}
+
+/** Connects the cache with the main process. Call it once, before the first query. */
+export function followKiosk(): void {
+  const position = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
+  window.kiosk.onUpdate((route, result) => {
+    const before = cached('view');
+    queryClient.setQueryData([route], result);
+    const after = cached('view');
+    if (before && after && sessionKey(before) !== sessionKey(after))
+      queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
+    // A kiosk that is offline records its prints in the ledger, which only the print queue reveals.
+    if (route === 'printQueue' || position(before) !== position(after))
+      for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
+  });
+}
+
+const due = new Set<Query>();
+
+/** Fetches a query again after the fetch in flight, which may have missed the change. Cancelling that one would starve slow queries. */
+async function refetch(query: Query): Promise<void> {
+  if (query.isStatic() || due.has(query)) return;
+  due.add(query);
+  const waitMs = query.state.dataUpdatedAt + REFETCH_MS - Date.now();
+  if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, Math.min(waitMs, REFETCH_MS)));
+  await query.promise?.catch(() => undefined);
+  due.delete(query);
+  await queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
+}

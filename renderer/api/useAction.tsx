@@ -1,0 +1,138 @@
+import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
+import type { ActionView } from '../../shared/actions';
+import type { Answer } from '../../shared/answers';
+import type { Permission } from '../../shared/constants';
+import type { ChangingRequest, PageRequest } from '../../shared/requests';
+import { ApprovalDialog } from '../common/Approval';
+import { Dialog, DialogActions } from '../common/Dialog';
+import { useEffect } from '../common/effects';
+import { type Fault, refusalFault } from '../common/Fault';
+import { messages } from '../messages';
+import { call, send } from './call';
+import { cached, queryClient, useRoute } from './queries';
+
+/** A request whose outcome a component is going to show. */
+interface Watch {
+  readonly id: string;
+  /** The hook that waits for it; null once the outcome is shown. */
+  readonly owner: string | null;
+  readonly fingerprint: string;
+}
+
+let watches: readonly Watch[] = [];
+const listeners = new Set<() => void>();
+
+/** Removes some watches, and adds others. */
+function updateWatches(isOver: (watch: Watch) => boolean, ...added: Watch[]): void {
+  watches = [...watches.filter((watch) => !isOver(watch)), ...added];
+  for (const listener of listeners) listener();
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+function useDelayed(): readonly ActionView[] {
+  return useRoute('actions').data?.actions ?? [];
+}
+
+/** The delayed actions that no screen waits for: their dialog was closed, the page was reloaded, or the kiosk restarted. */
+export function useUnwatchedActions(): readonly ActionView[] {
+  const all = useSyncExternalStore(subscribe, () => watches);
+  return useDelayed().filter(({ command }) => !all.some(({ id }) => id === command.requestId));
+}
+
+/** Tells the main process that the clerk has seen an outcome. If the screen is locked by now, it is shown again after the PIN. */
+export async function acknowledge(id: string): Promise<void> {
+  updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
+  await call('acknowledge', id).then(
+    (rest) => queryClient.setQueryData(['actions'], rest),
+    () => undefined,
+  );
+  updateWatches((watch) => watch.id === id);
+}
+
+export function newRequestId(): string {
+  return `w${cached('view')?.kiosk.id}-${crypto.randomUUID()}`;
+}
+
+export interface Action {
+  /**
+   * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
+   * null if there is nothing to show: it was a double tap, nobody approved it, or it was detached.
+   */
+  run(request: ChangingRequest): Promise<Answer | null>;
+  /** Stops waiting for delayed requests. They go on, and their outcomes appear under Messages. Unmounting does the same. */
+  detach(): void;
+  readonly busy: boolean;
+  /** The request in flight, once it takes longer than usual. */
+  readonly delayed: ActionView | null;
+  /** Why the last request was refused. */
+  readonly fault: Fault | null;
+  setFault(fault: Fault | null): void;
+  /** The dialog that asks for a PIN or says "Checking". Render it outside any form. */
+  readonly dialog: ReactNode;
+  /** Only the dialog for the PIN, for a screen that shows `delayed` itself. */
+  readonly approval: ReactNode;
+}
+
+/**
+ * The one way in which the page changes the log. The main process (main/kiosk/actions.ts) keeps each request until its outcome is final.
+ * @param onDetach called if the clerk does not want to wait, for example to close the form
+ */
+export function useAction(onDetach?: () => void): Action {
+  const owner = useId();
+  const newest = useRef('');
+  const [fault, setFault] = useState<Fault | null>(null);
+  const [asking, setAsking] = useState<{
+    request: PageRequest & { id: string };
+    needs: Permission;
+    onEnd: (response: Answer | null) => void;
+  } | null>(null);
+  const own = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
+  const late = useDelayed().filter(({ command }) => own.some(({ id }) => id === command.requestId));
+  useEffect(() => () => updateWatches((watch) => watch.owner === owner), [owner]);
+  // A late outcome would be mistaken for that of the next request, such as the next guest's scan. So it goes to Messages.
+  const superseded = late.find(({ command }) => command.requestId !== newest.current)?.command.requestId;
+  useEffect(() => {
+    if (superseded !== undefined) updateWatches(({ id }) => id === superseded);
+  }, [superseded]);
+
+  const run = async (wanted: ChangingRequest) => {
+    const request = { ...wanted, id: wanted.id ?? newRequestId() };
+    const watch = { id: request.id, owner, fingerprint: JSON.stringify(wanted) };
+    if (watches.some((other) => other.owner === owner && other.fingerprint === watch.fingerprint)) return null;
+    newest.current = watch.id;
+    updateWatches(({ id }) => id === watch.id, watch);
+    setFault(null);
+    const first = await send(request);
+    const needs = first.ok ? undefined : first.needs;
+    const response = needs === undefined ? first : await new Promise<Answer | null>((onEnd) => setAsking({ request, needs, onEnd }));
+    setAsking((old) => (old?.request === request ? null : old));
+    if (response === null) updateWatches((other) => other === watch);
+    if (response === null || !watches.includes(watch)) return null;
+    if (!response.ok) setFault(refusalFault(response));
+    void acknowledge(watch.id);
+    return response;
+  };
+  const isLate = (id: string) => late.some(({ command }) => command.requestId === id);
+  const detach = () => updateWatches(({ id }) => isLate(id));
+  const leave = () => {
+    detach();
+    onDetach?.();
+  };
+
+  const isAsking = asking !== null && own.some(({ id }) => id === asking.request.id && !isLate(id));
+  const approval = isAsking && <ApprovalDialog {...asking} />;
+  const dialog =
+    late.length === 0 ? (
+      approval
+    ) : (
+      <Dialog title={messages.actions.checking} onClose={leave}>
+        <p role="status">{messages.actions.checkingText}</p>
+        <DialogActions close={messages.actions.detach} onClose={leave} />
+      </Dialog>
+    );
+  return { run, detach, busy: own.length > 0, delayed: late[0] ?? null, fault, setFault, dialog, approval };
+}
