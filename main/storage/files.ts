@@ -56,8 +56,8 @@ export async function syncFolder(folder: string): Promise<void> {
 }
 
 /**
- * Creation time of a file. A copy has another one. Windows may give a new file the time of a deleted one, so there all files get
- * the same text.
+ * Returns the birth time of a file in the form by which versions without anchors (`anchor.ts`) recognize a copy. It is still recorded,
+ * so that a kiosk can go back to such a version.
  */
 export async function madeAt(file: string | FileHandle): Promise<string> {
   if (process.platform === 'win32') return 'unknown';

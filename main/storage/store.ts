@@ -8,10 +8,11 @@ import type { JournalRecord, PersistedState } from '../../shared/journal';
 import type { LedgerRecord } from '../../shared/reserves';
 import type { Snapshot } from '../../shared/snapshot';
 import { commandsOf } from '../../shared/values';
+import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
 import { RETIRED, retire, retirement, setAside } from './aside';
 import { ioError, StorageError } from './errors';
-import { FOLDER_MODE, madeAt, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
 import {
   type Head,
   JOURNAL_VERSION,
@@ -338,9 +339,10 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { records, summary, lastId, segments, promisedBefore } = reader;
   // Before the witness is read: what another process writes there would come too late.
   await lock.add(head.incarnation);
-  refuseCopy(options, owner, await Witness.read(options.witnesses, folder, head.incarnation), lastId);
+  const witnessed = await Witness.read(options.witnesses, folder, head.incarnation);
+  refuseCopy(options, owner, witnessed, lastId);
   const ledgerFile = new LedgerFile(options, head.incarnation);
-  const ledger = await ledgerFile.load(owner?.original === true);
+  const ledger = await ledgerFile.load(owner !== null && owner.origin !== 'copy');
   const archive = await Archive.open(folder);
   const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   const segment = await Segment.open(
@@ -349,7 +351,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     options.write ?? writeThrough,
   );
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
-  if (owner?.original !== true) await mark(options, head.incarnation);
+  if (owner?.origin !== 'original' || !owner.hasAnchor) await mark(options, head.incarnation);
   const witness = await Witness.open(options.witnesses, folder, head.incarnation, lastId);
   const store = new Store(options, lock, {
     incarnation: head.incarnation,
@@ -462,24 +464,22 @@ function handsOutNumbers(record: JournalRecord): boolean {
 
 interface Marker {
   readonly incarnation: string;
-  /** The marker was made here, not copied. */
-  readonly original: boolean;
+  readonly origin: Awaited<ReturnType<typeof checkOrigin>>;
+  readonly hasAnchor: boolean;
 }
 
-/**
- * The marker tells lost data from a new folder. It contains its own creation time, which a copy does not share. The folder's inode
- * would not do: some file systems assign new ones at each mount.
- */
+/** Writes the marker, which tells lost data from a new folder. Its anchor tells the folder from a copy. */
 async function mark({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER);
-  await writeDurably(file, (made) => `${JSON.stringify({ kiosk, uid, incarnation, made })}\n`);
+  const anchor = await ensureAnchor(file);
+  await writeDurably(file, (made) => `${JSON.stringify({ kiosk, uid, incarnation, made, anchor })}\n`);
 }
 
 /** Null for a new folder. @throws StorageError if another kiosk or site uses the folder */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
   if ((await sizeOf(file)) === null) return null;
-  let owner: { kiosk?: unknown; uid?: unknown; incarnation?: unknown; made?: unknown };
+  let owner: { kiosk?: unknown; uid?: unknown; incarnation?: unknown } & Origin;
   try {
     owner = JSON.parse(await readFile(file, 'utf8')) as typeof owner;
   } catch (error) {
@@ -487,7 +487,7 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
     throw new StorageError('damaged', `the file ${file} is damaged`);
   }
   refuseForeign(options, Number(owner.kiosk), String(owner.uid));
-  return { incarnation: String(owner.incarnation), original: owner.made === (await madeAt(file)) };
+  return { incarnation: String(owner.incarnation), origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
 }
 
 /**
@@ -502,6 +502,6 @@ function refuseCopy({ folder }: StoreOptions, owner: Marker | null, witnessed: W
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
   // The marker is written before the second record.
-  const original = owner === null ? last === 1 : owner.original;
+  const original = owner === null ? last === 1 : owner.origin === 'original';
   if (!original && !witnessed.original) throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { type FileHandle, open, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
+import { checkOrigin, ensureAnchor } from './anchor';
 import { FILE_MODE, FOLDER_MODE, madeAt, makeFolder, sizeOf } from './files';
 
 const DIGITS = 16;
@@ -99,16 +100,16 @@ export function filesOf(folder: string, data: string, name: string): readonly st
 }
 
 async function readFrom(file: string): Promise<Witnessed> {
-  const [last = '', made] = (await readFile(file, 'utf8').catch(() => '')).split('\n');
+  const [last = '', made, anchor] = (await readFile(file, 'utf8').catch(() => '')).split('\n');
   if (!/^\d+$/.test(last)) return { last: 0, original: false };
-  return { last: Number(last), original: made === (await madeAt(file)) };
+  return { last: Number(last), original: (await checkOrigin(file, { made, anchor: anchor || undefined })) !== 'copy' };
 }
 
 async function begin(file: string, last: number): Promise<FileHandle> {
   await makeFolder(path.dirname(file), FOLDER_MODE);
   const handle = await open(file, constants.O_WRONLY | constants.O_CREAT, FILE_MODE);
   try {
-    const text = Buffer.from(`${lineOf(last)}${await madeAt(handle)}\n`);
+    const text = Buffer.from(`${lineOf(last)}${await madeAt(handle)}\n${await ensureAnchor(file)}\n`);
     await handle.write(text, 0, text.length, 0);
     await handle.truncate(text.length);
     return handle;

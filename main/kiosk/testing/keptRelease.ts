@@ -10,6 +10,7 @@ import { writeAuthority } from '../../site/create';
 import { witnessFolder } from '../../site/folders';
 import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
+import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
 import { Processes } from './processes';
 
@@ -76,14 +77,15 @@ export async function keptData(folder: string, version = RELEASES[0]!): Promise<
     const file = path.join(folder, name);
     await mkdir(path.dirname(file), { recursive: true });
     if (path.basename(file) === MARKER) await mark(file, JSON.parse(text));
-    else await writeFile(file, text, 'latin1');
+    else if (!file.endsWith('.anchor')) await writeFile(file, text, 'latin1');
   }
   return rest;
 }
 
 /** Otherwise the data would be refused: as a copy, or because an earlier test has sold with them. */
 async function mark(file: string, owner: { readonly incarnation: string }): Promise<void> {
-  await writeDurably(file, (made) => JSON.stringify({ ...owner, made }));
+  const anchor = await ensureAnchor(file);
+  await writeDurably(file, (made) => JSON.stringify({ ...owner, made, anchor }));
   for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(witnessFolder(), name), { force: true });
 }
 

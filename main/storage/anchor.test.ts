@@ -1,0 +1,84 @@
+import type { BigIntStats } from 'node:fs';
+import { cp, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Store } from './store';
+
+type Reported = (real: BigIntStats) => Partial<BigIntStats>;
+const fileSystem = vi.hoisted(() => ({ reports: (() => ({})) as Reported }));
+
+vi.mock('node:fs/promises', async (original) => {
+  const real = await original<typeof import('node:fs/promises')>();
+  const alter = (stats: BigIntStats) => (typeof stats.ino === 'bigint' ? Object.assign(stats, fileSystem.reports(stats)) : stats);
+  return {
+    ...real,
+    stat: (file: string, options: { bigint: true }) => real.stat(file, options).then(alter),
+    async open(...args: Parameters<typeof real.open>) {
+      const handle = await real.open(...args);
+      const stat = handle.stat.bind(handle);
+      return Object.assign(handle, { stat: (options: { bigint: true }) => stat(options).then(alter) });
+    },
+  };
+});
+
+let root: string;
+const at = (...names: string[]) => path.join(root, ...names);
+
+/** Starts and stops the kiosk of a machine, and returns its incarnation. */
+async function run(machine: string): Promise<string> {
+  const store = await Store.open({ folder: at(machine, 'data'), witnesses: at(machine, 'state'), kiosk: 1, uid: 'uid00000' });
+  await store.append([{ t: 'chosen', slot: 1 }]);
+  await store.close();
+  return store.incarnation;
+}
+
+const copy = (part: string) => cp(at('a', part), at('b', part), { recursive: true, preserveTimestamps: true });
+
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-anchor-'));
+});
+afterEach(() => rm(root, { recursive: true }));
+
+describe.each<[string, Reported]>([
+  ['copies keep the birth time, as on macOS and Windows', () => ({ birthtimeNs: 1n })],
+  ['the birth time is that of the last write, as under Wine', ({ mtimeNs }) => ({ birthtimeNs: mtimeNs })],
+  ['the birth time is that of the last change', ({ ctimeNs }) => ({ birthtimeNs: ctimeNs })],
+  ['there is no birth time', () => ({ birthtimeNs: 0n })],
+  ['there is no birth time, and a copy gets the same inode', () => ({ birthtimeNs: 0n, ino: 7n })],
+])('where %s', (_, reports) => {
+  beforeEach(() => {
+    fileSystem.reports = reports;
+  });
+
+  it('a restart and a renamed folder keep the incarnation, even without the witness', async () => {
+    const incarnation = await run('a');
+    expect(await run('a')).toBe(incarnation);
+    await rename(at('a'), at('b'));
+    await rm(at('b', 'state'), { recursive: true });
+    expect(await run('b')).toBe(incarnation);
+  });
+
+  it.each([
+    ['data folder', 'data'],
+    ['home folder', '.'],
+  ])('a copy of the %s is noticed on another machine', async (_, part) => {
+    const incarnation = await run('a');
+    await run('a');
+    await copy(part);
+    expect(await run('b')).not.toBe(incarnation);
+  });
+});
+
+it('accepts an old folder without an anchor or a birth time only on the machine that has its witness', async () => {
+  fileSystem.reports = () => ({ birthtimeNs: 0n });
+  const incarnation = await run('a');
+  const marker = at('a', 'data', 'journal.exists');
+  const { anchor: _, ...old } = JSON.parse(await readFile(marker, 'utf8'));
+  await writeFile(marker, JSON.stringify(old));
+  await writeFile(at('a', 'state', incarnation), `2\n${old.made}\n`);
+  await copy('data');
+  expect(await run('b')).not.toBe(incarnation);
+  expect(await run('a')).toBe(incarnation);
+  expect(JSON.parse(await readFile(marker, 'utf8'))).toHaveProperty('anchor');
+});

@@ -1,0 +1,45 @@
+import { stat } from 'node:fs/promises';
+import { madeAt, sizeOf, writeDurably } from './files';
+
+/**
+ * An anchor tells a file from its copies. It is an empty file beside that file, and is never written again, so its inode number and its
+ * times stay the same. The file records them. A copy of both has an anchor that no longer matches the record.
+ */
+
+/** What a file records about where it was written. */
+export interface Origin {
+  /** The result of `ensureAnchor`. Files from earlier versions lack it. */
+  readonly anchor?: unknown;
+  /** The result of `madeAt`. */
+  readonly made?: unknown;
+}
+
+/** Creates the anchor of a file if it is missing, and returns the text that the file has to record. @throws the system's error */
+export async function ensureAnchor(file: string): Promise<string> {
+  const anchor = anchorFile(file);
+  if ((await sizeOf(anchor)) === null) await writeDurably(anchor, () => '');
+  return identify(anchor);
+}
+
+/** Reports whether a file is a copy. Only a file from an earlier version can be `unknown`. @throws the system's error */
+export async function checkOrigin(file: string, recorded: Origin): Promise<'original' | 'copy' | 'unknown'> {
+  if (recorded.anchor === undefined) {
+    if (recorded.made !== (await madeAt(file))) return 'copy';
+    return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
+  }
+  const anchor = anchorFile(file);
+  return (await sizeOf(anchor)) !== null && recorded.anchor === (await identify(anchor)) ? 'original' : 'copy';
+}
+
+function anchorFile(file: string): string {
+  return `${file}.anchor`;
+}
+
+/**
+ * Both parts are needed: copies on macOS and Windows can keep the birth time, and Linux reuses inode numbers. Without a birth time, the
+ * time of the last status change takes its place. That errs on the safe side, because `chmod` changes it too.
+ */
+async function identify(anchor: string): Promise<string> {
+  const { ino, birthtimeNs, ctimeNs } = await stat(anchor, { bigint: true });
+  return `${ino}:${birthtimeNs > 0n ? birthtimeNs : ctimeNs}`;
+}
