@@ -97,6 +97,10 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   }),
   /** This reserve sells and prints nothing more. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
+  /** Records may be missing before this one. Every reserve that is not closed is lost: the kiosk neither sells nor frees its numbers. */
+  z.strictObject({ t: z.literal('lost') }),
+  /** This reserve was requested after the last `lost`, so the ledger is complete for it and for all later ones. */
+  z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 
@@ -107,15 +111,27 @@ export interface FoundLedger {
   readonly counted: number | null;
   /** False if the data folder is a copy. */
   readonly original: boolean;
+  /** True if the journal's own counter outside the data folder confirms that the journal lacks nothing. */
+  readonly journalIsCurrent: boolean;
 }
 
-/** Why a ledger may lack sales, as the end of a sentence; null if it can be trusted. */
-export function ledgerFault({ records, counted, original }: FoundLedger): string | null {
-  if (records.length < (counted ?? 0)) return 'lacks records that were written to it';
+/** Why a ledger may lack sales, and what the kiosk loses by that. */
+export interface LedgerFault {
+  /** The end of a sentence about the ledger. */
+  readonly reason: string;
+  /** reserve: the kiosk appends a `lost` record and keeps its vote. folder: it sets all its data aside. */
+  readonly loses: 'reserve' | 'folder';
+}
+
+/** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
+export function ledgerFault({ records, counted, original, journalIsCurrent }: FoundLedger): LedgerFault | null {
+  // This proves that the folder has lost data, and outweighs the journal's counter, which is not synced.
+  if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
   if (records.length === 0) return null;
+  const loses = journalIsCurrent ? 'reserve' : 'folder';
   // A folder without a reserve may be moved to another disk.
-  if (!original && records.at(-1)?.t !== 'ended') return 'is a copy';
-  return counted === null ? 'has no counter outside the data folder' : null;
+  if (!original && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', loses };
+  return counted === null ? { reason: 'has no counter outside the data folder', loses } : null;
 }
 
 const sale = saleIdSchema;

@@ -101,6 +101,10 @@ export const ENGLISH = {
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: KioskId) =>
     `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; import its ledger.db if you have it, and once it can never sell again: write-off ${reserve}`,
+  own_reserve_lost: (reserve: string) =>
+    `this kiosk can't be sure what it has sold from its reserve, so it does not sell offline; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
+  own_reserve_held_back: (reserve: string) =>
+    `this kiosk gets no new reserve while numbers of reserve ${reserve} are held back; import their sales, or start it with --rejoin while all other kiosks run`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
   no_ledger: (file: string) =>
     `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,

@@ -38,6 +38,9 @@ export class Borrower {
   onApplied(command: Command, result: CommandResult): void {
     if (command.requestId !== this.asked?.requestId) return;
     this.asked = null;
+    // This run asked for the reserve, so no earlier run can have sold from it.
+    if (result.ok && result.op === 'lend' && result.reserve !== null && this.writer.ledger.isLost(result.reserve))
+      this.writer.write({ t: 'resumed', reserve: result.reserve });
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
     for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.writer.ledger.skip(sale);
     const { reserve } = command;
@@ -89,7 +92,11 @@ export class Borrower {
     if (reserve === undefined) return this.lend();
     if (ledger.isClosed(reserve)) {
       const sales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
-      return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: sales.length <= REPORTED_MAX };
+      const isEmpty = held?.id === reserve && held.items.every((item) => item.tickets.length === 0);
+      const mayEnd = !ledger.isLost(reserve) || this.parts.rules.mayEndLost(isEmpty);
+      // A lost reserve waits for the operator's write-off.
+      if (!mayEnd && sales.length === 0) return null;
+      return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: mayEnd && sales.length <= REPORTED_MAX };
     }
     const size = held === undefined ? 'right' : this.sizeOf(held);
     if (size === 'large' || !ledger.inUse || (steady && (size === 'small' || unreported.length > 0)))

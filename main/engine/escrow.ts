@@ -45,6 +45,12 @@ export class Escrow {
     return this.ledger.length === 0 && this.parts.tickets().reserves.heldBy(this.parts.config.self.incarnation) !== undefined;
   }
 
+  /** The reserve of this kiosk that waits for a write-off, because the ledger may lack some of its sales; null for none. */
+  get lostReserve(): Reserve | null {
+    const held = this.parts.tickets().reserves.heldBy(this.parts.config.self.incarnation);
+    return held !== undefined && this.ledger.isLost(held.id) ? held : null;
+  }
+
   /** Null if this kiosk has never asked for a reserve. */
   view(): OwnReserve | null {
     const { ledger, alone } = this;

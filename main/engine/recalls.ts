@@ -91,11 +91,11 @@ export class Recalls {
     }
   }
 
-  /** Whether the holder of a reserve is this kiosk, or answers it directly or through another one. */
-  reaches({ kiosk, incarnation }: Reserve): boolean {
+  /** Whether the holder of a reserve is this kiosk, or answers it directly or through another one. A reserve that this kiosk has lost has no holder. */
+  reaches({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.parts;
     if (!tickets().isMember(incarnation)) return false;
-    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation;
+    if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
     const peers = replica.view(now()).peers.filter(({ reached }) => reached);
     const direct = peers.find((peer) => peer.kiosk === kiosk);
     return direct === undefined ? peers.some(({ reaches }) => reaches?.includes(kiosk)) : direct.incarnation === incarnation;

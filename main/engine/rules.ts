@@ -10,6 +10,8 @@ export interface EngineRules extends Rules {
   mayAnswer(after: number, durable: number): boolean;
   /** Whether a closed reserve may be given back: only once the whole ledger is durable (Barbará and Garcia-Molina, 1992). */
   maySettle(written: number, durable: number): boolean;
+  /** Whether a kiosk may end a reserve of which its ledger may lack sales: only if no numbers are left that this would free. */
+  mayEndLost(isEmpty: boolean): boolean;
 }
 
 export const ENGINE_RULES: EngineRules = {
@@ -18,4 +20,5 @@ export const ENGINE_RULES: EngineRules = {
   mayInstall: (saved) => saved,
   mayAnswer: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
+  mayEndLost: (isEmpty) => isEmpty,
 };

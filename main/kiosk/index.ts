@@ -30,7 +30,7 @@ import type { MetricsAddress } from './metricsAddress';
 import { openStore } from './openStore';
 import type { Reports } from './reports';
 import { Requests } from './requests';
-import { reserveAlarms, reserveViews } from './reserveViews';
+import { lostReserveWarning, reserveAlarms, reserveViews } from './reserveViews';
 import { SalesGuard } from './salesGuard';
 import { type Files, readSiteFiles, SiteFiles } from './siteFiles';
 import { EXIT_MS, HAND_OVER_MS, QUIET_REVIEW_MS, REVIEW_MS, STARTING_MS, UPKEEP_MS } from './timing';
@@ -446,7 +446,8 @@ class Kiosk implements RunningKiosk {
   private get warnings(): readonly Said[] {
     const clock = clockWarning(this.replica.clockOffMs);
     const locality = localityWarning(this.files.site, this.engine.tickets.locality);
-    return [...reserveAlarms(this.engine.tickets, this.reserves), clock, locality].filter((warning) => warning !== null);
+    const lost = lostReserveWarning(this.engine.escrow.lostReserve);
+    return [...reserveAlarms(this.engine.tickets, this.reserves), lost, clock, locality].filter((warning) => warning !== null);
   }
 
   private logWarnings(): void {

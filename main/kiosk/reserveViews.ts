@@ -1,5 +1,5 @@
 import { isOver } from '../../shared/life';
-import type { Note, ReserveView } from '../../shared/reserves';
+import type { Note, Reserve, ReserveView } from '../../shared/reserves';
 import { saidOfNote } from '../../shared/reserveWords';
 import { type Said, said } from '../../shared/said';
 import type { SaleView } from '../../shared/service';
@@ -25,6 +25,11 @@ export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]
     ...tickets.reserves.alarms.filter(({ note, at }) => isOpen(tickets, note, at)).map(({ note }) => saidOfNote(note)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => said('reserve_lost', id, kiosk)),
   ];
+}
+
+/** Tells the operator how this kiosk gets a reserve again after it has lost this one. Returns null if none is lost. */
+export function lostReserveWarning(reserve: Reserve | null): Said | null {
+  return reserve === null ? null : said(reserve.state === 'open' ? 'own_reserve_lost' : 'own_reserve_held_back', reserve.id);
 }
 
 function isOpen(tickets: Tickets, note: Note, at: number): boolean {

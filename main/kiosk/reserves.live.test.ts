@@ -1,8 +1,9 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { BuyAnswer } from '../../shared/commands/buy';
 import type { StatusAnswer } from '../../shared/commands/status';
+import { witnessFolder } from '../site/folders';
 import { codeOf, secretOf } from './testing/codes';
 import { level } from './testing/level';
 import { Processes } from './testing/processes';
@@ -95,6 +96,17 @@ describe('a reserve', { timeout: 180_000 }, () => {
     expect(await typed(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(/7 of match .* back, 1 of match .* out of sale/);
     expect((await level(site, [1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
     expect((await status(1)).warnings).toEqual([]);
+  });
+
+  it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
+    await site.end(3);
+    const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));
+    await rm(path.join(witnessFolder(), `ledger-${incarnation}`));
+    await start(1, 3);
+    await expect.poll(async () => (await status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    expect((await status(3)).warnings.join()).toContain(`write-off ${reserve}`);
+    expect(await typed(3, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    await expect.poll(() => status(3), POLL).toMatchObject({ warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
   it('admits nobody after `site stolen`, and stays out of sale', async () => {

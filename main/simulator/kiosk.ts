@@ -3,7 +3,7 @@ import type { AppliedEntry } from '../../shared/appliedEntry';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { type JournalRecord, journalRecordSchema } from '../../shared/journal';
 import type { Message } from '../../shared/messages';
-import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
+import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
 import { englishOf } from '../../shared/said';
 import type { Snapshot } from '../../shared/snapshot';
 import type { Command, Member } from '../../shared/values';
@@ -197,6 +197,7 @@ export class SimulatedKiosk {
   start(): void {
     this.life += 1;
     const { disk, variant } = this;
+    if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
     this.counted = disk.ledger.length;
     disk.original = true;
     this.engine = new Engine(
@@ -270,6 +271,18 @@ export class SimulatedKiosk {
     this.counted = null;
   }
 
+  /** The counter is deleted, and only the first `kept` records of the ledger remain. The journal is intact. */
+  loseCounter(kept: number): void {
+    this.disk.ledger = this.disk.ledger.slice(0, kept);
+    this.counted = null;
+  }
+
+  private get ledgerFault(): LedgerFault | null {
+    const { ledger: records, original } = this.disk;
+    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.witnessed > 0 };
+    return this.variant.trustsLedger?.(found) === true ? null : ledgerFault(found);
+  }
+
   /** The records of the ledger that are durable and counted. */
   get recorded(): readonly LedgerRecord[] {
     return this.disk.ledger.slice(0, this.counted ?? 0);
@@ -277,8 +290,7 @@ export class SimulatedKiosk {
 
   /** The disk is older than what was written to it. Its data are set aside, and the kiosk joins as a new one. */
   get isBehind(): boolean {
-    const found = { records: this.disk.ledger, counted: this.counted, original: this.disk.original };
-    if (ledgerFault(found) !== null && this.variant.trustsLedger?.(found) !== true) return true;
+    if (this.ledgerFault?.loses === 'folder') return true;
     return this.disk.written < this.witnessed && this.variant.trustsCopies !== true;
   }
 

@@ -5,6 +5,7 @@ import type { EngineRules } from '../engine';
 import type { Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
 import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage } from './scenarios/bench';
+import { loseCounter } from './scenarios/lostCounter';
 
 /** Each variant breaks one rule on purpose. The suite must report that rule within this many seeds. */
 const SEEDS = 400;
@@ -357,6 +358,15 @@ describe('red variants', () => {
     const red = new Bench(1, [FOUNDED], { acceptanceCounts: () => true });
     countsStrangers(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);
+  });
+
+  it('frees the numbers of a lost reserve: caught by the scenario', () => {
+    loseCounter(1, 'old');
+    expect(() => loseCounter(1, 'old', { rules: { mayEndLost: () => true } })).toThrow(/is freed, but was sold/);
+  });
+
+  it('sells from a ledger without a counter: caught by the scenario', () => {
+    expect(() => loseCounter(1, 'old', { variant: { trustsLedger: () => true } })).toThrow(/no ticket twice/);
   });
 
   it('re-proposes the value of the lowest ballot (S2): caught by the scenario', () => {

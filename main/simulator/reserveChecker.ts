@@ -59,7 +59,9 @@ export class ReserveChecker {
       message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsOf(value)) : [];
     for (const command of commands) {
       if (command.op !== 'settle' || command.incarnation !== kiosk.member.incarnation) continue;
-      const isClosed = kiosk.recorded.some((record) => record.t === 'closed' && record.reserve === command.reserve);
+      const isClosed = kiosk.recorded.some(
+        (record) => record.t === 'lost' || (record.t === 'closed' && record.reserve === command.reserve),
+      );
       demand(isClosed, 'closed first', `kiosk ${kiosk.id} gives back reserve ${command.reserve} before it has durably closed it`);
     }
   }

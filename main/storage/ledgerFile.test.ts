@@ -58,10 +58,55 @@ describe('the ledger', () => {
     ['cut short', () => writeFile(ledger(), whole.subarray(0, -9))],
     ['changed', () => writeFile(ledger(), String(whole).replace('3.1', '4.1'))],
     ['deleted', () => rm(ledger())],
-    ['without its counter', () => rm(counter())],
-    ['copied', copy],
   ])('begins a new incarnation if it is %s', async (_, spoil) => {
     await spoil();
+    expect(await restart()).toEqual({ isSame: false, ledger: [] });
+  });
+
+  type Change = () => Promise<unknown>;
+  const witness = () => path.join(root, 'state', incarnation);
+  const unchanged = async () => {};
+  const witnesses: Record<string, Change> = {
+    current: unchanged,
+    missing: () => rm(witness()),
+    damaged: () => writeFile(witness(), '\0\0'),
+    copied: () => rm(`${witness()}.anchor`),
+    ahead: async () => writeFile(witness(), (await readFile(witness(), 'utf8')).replace(/^\d+/, '9')),
+  };
+  const counters: Record<string, Change> = {
+    current: unchanged,
+    old: () => writeFile(counter(), '1\n'),
+    missing: () => rm(counter()),
+    damaged: () => writeFile(counter(), '\0\0'),
+    ahead: () => writeFile(counter(), '3\n'),
+  };
+  const folders: Record<string, Change> = {
+    intact: unchanged,
+    copied: copy,
+  };
+  const KEEPS_ALL = /^intact folder, (current|old) counter, (?!ahead)/;
+  const KEEPS_VOTE = /^(intact|copied) folder, (?!ahead)\w+ counter, current witness/;
+
+  for (const [folderIs, changeFolder] of Object.entries(folders))
+    for (const [counterIs, changeCounter] of Object.entries(counters))
+      for (const [witnessIs, changeWitness] of Object.entries(witnesses)) {
+        const name = `${folderIs} folder, ${counterIs} counter, ${witnessIs} witness`;
+        const loses = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
+        it(`${name}: loses ${loses}`, async () => {
+          await Promise.all([changeFolder(), changeCounter(), changeWitness()]);
+          const expected = {
+            isSame: loses !== 'vote',
+            ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'lost' }], vote: [] }[loses],
+          };
+          expect([await restart(), await restart()]).toEqual([expected, expected]);
+        });
+      }
+
+  it('sets the original aside once its copy has run', async () => {
+    await copy();
+    await restart();
+    await rm(folder(), { recursive: true });
+    await rename(`${folder()}.old`, folder());
     expect(await restart()).toEqual({ isSame: false, ledger: [] });
   });
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
+import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
 import { newer, StorageError } from './errors';
 import { cutAside, FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
 import { scan } from './line';
@@ -8,6 +8,7 @@ import { Segment, writeThrough } from './segment';
 import { filesOf } from './witness';
 
 export const LEDGER = 'ledger.db';
+const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
 
 /** Reads a ledger up to its first fault. @throws the system's error, or a StorageError for a record that it does not understand */
 export async function readLedger(file: string) {
@@ -40,20 +41,27 @@ export class LedgerFile {
 
   /**
    * Reads what earlier runs wrote, and makes sure that all of it is durable and counted.
-   * @param original false if the data folder is a copy
-   * @throws StorageError `damaged` if records may be missing, or another folder may sell from the same reserve
+   * @param notes gets a sentence if the reserve is lost
+   * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
-  async load(original: boolean): Promise<readonly LedgerRecord[]> {
+  async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const read = (await sizeOf(file)) === null ? null : await readLedger(file);
     const records = read?.records ?? [];
     const counted = await this.readCounter(records.length > 0);
-    const fault = read?.tail === 'damaged' ? 'is damaged' : ledgerFault({ records, counted, original });
-    if (fault !== null) throw new StorageError('damaged', `the ledger ${file} ${fault}, so this kiosk can't know what it has sold`);
+    const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records, counted, ...folder });
+    if (fault?.loses === 'folder')
+      throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (read?.tail === 'torn') await cutAside(file, read.goodBytes, read.bytes);
     if (records.length === 0) return [];
     this.segment = await Segment.open(file, records.length, writeThrough);
-    await count(this.counter!, records.length);
+    if (fault !== null) {
+      // This record must be durable before there is a new counter, which makes the next start trust the ledger.
+      records.push({ t: 'lost' });
+      await this.segment.append([{ _id: records.length, record: records.at(-1) }]);
+      notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
+    }
+    await count(await this.ensureCounter(), records.length);
     return records;
   }
 
@@ -70,11 +78,16 @@ export class LedgerFile {
 
   private async write(records: readonly LedgerRecord[]): Promise<void> {
     // The counter comes first: a ledger without one is not trusted.
-    this.counter ??= await makeCounter(this.places[0]!).catch(() => makeCounter(this.places[1]!));
+    const counter = await this.ensureCounter();
     this.segment ??= await Segment.open(this.file, 0, writeThrough);
     const first = this.segment.count + 1;
     await this.segment.append(records.map((record, index) => ({ _id: first + index, record })));
-    await count(this.counter, this.segment.count);
+    await count(counter, this.segment.count);
+  }
+
+  private async ensureCounter(): Promise<string> {
+    this.counter ??= await makeCounter(this.places[0]!).catch(() => makeCounter(this.places[1]!));
+    return this.counter;
   }
 
   /** Null if there is none. @throws the system's error if one is expected and can't be read: that may pass, and is no damage */

@@ -342,7 +342,10 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const witnessed = await Witness.read(options.witnesses, folder, head.incarnation);
   refuseCopy(options, owner, witnessed, lastId);
   const ledgerFile = new LedgerFile(options, head.incarnation);
-  const ledger = await ledgerFile.load(owner !== null && owner.origin !== 'copy');
+  const ledger = await ledgerFile.load(
+    { original: owner !== null && owner.origin !== 'copy', journalIsCurrent: witnessed.original },
+    notes,
+  );
   const archive = await Archive.open(folder);
   const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   const segment = await Segment.open(

@@ -13,7 +13,7 @@ import { confirm } from './commands/confirm';
 import type { State } from './commands/meaning';
 import { print } from './commands/print';
 import { cancelledBuy, type Refused, refused, reused } from './refusals';
-import { numbersIn, reserveOfSale, saleName } from './reserves';
+import { asPrinted, numbersIn, reserveOfSale, saleName } from './reserves';
 import { type PaperTable, type Sale, saleResult, saleView } from './sales';
 
 type Page = Extract<LedgerRecord, { t: 'page' }>;
@@ -34,6 +34,8 @@ export class Ledger {
   /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
   private readonly used = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closed = new Set<string>();
+  /** Reserves that were lent before this slot are lost, unless they are closed. */
+  private completeFrom = 0;
   /** Names of the sales that the log did not have when it was last asked. */
   private readonly notInLog = new Set<string>();
 
@@ -49,6 +51,11 @@ export class Ledger {
     this.length += 1;
     this.inUse = record.t !== 'ended';
     if (record.t === 'closed') this.closed.add(record.reserve);
+    if (record.t === 'resumed') this.completeFrom = slotOf(record.reserve);
+    if (record.t === 'lost') {
+      this.completeFrom = Number.POSITIVE_INFINITY;
+      for (const [name, made] of this.sales) if (this.isLost(reserveOfSale(name))) this.sales.set(name, asPrinted(made));
+    }
     if (record.t === 'sale') this.addSale(record.sale);
     if (record.t === 'page') {
       this.pages.set(record.requestId, record);
@@ -56,8 +63,14 @@ export class Ledger {
     }
   }
 
+  /** Whether a reserve sells and prints nothing more. */
   isClosed(reserve: string): boolean {
-    return this.closed.has(reserve);
+    return this.closed.has(reserve) || this.isLost(reserve);
+  }
+
+  /** Whether a reserve may have made sales that this ledger lacks. */
+  isLost(reserve: string): boolean {
+    return slotOf(reserve) < this.completeFrom && !this.closed.has(reserve);
   }
 
   /** The sales that the log does not have, oldest first. */
@@ -178,7 +191,7 @@ export class Ledger {
 
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
-/** The slot in which the reserve of a sale was lent. */
+/** The slot in which a reserve, or the reserve of a sale, was lent. */
 function slotOf(sale: string): number {
   return Number.parseInt(sale, 10);
 }

@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE } from '../../shared/constants';
 import { byDate } from '../../shared/life';
-import type { Numbers, Reserve, ReservesState } from '../../shared/reserves';
+import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/reserves';
 import type { Pool } from './pool';
 import type { Programme } from './programme';
 
@@ -22,6 +22,11 @@ export function saleName(reserve: string, nth: number): string {
 export function reserveOfSale(sale: string): string {
   const [slot, index] = sale.split('.');
   return `${slot}.${Math.floor(Number(index) / NAMES)}`;
+}
+
+/** Marks all tickets of a sale as printed, so that every later print is a copy. This is for ledgers that may lack print claims. */
+export function asPrinted(sale: ReserveSale): ReserveSale {
+  return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
 
 /** The numbers of an event in a reserve, ascending. */

@@ -115,6 +115,10 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
     `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; importieren Sie seine ledger.db, falls vorhanden, und sobald er nie wieder verkaufen kann: write-off ${reserve}`,
+  own_reserve_lost: (reserve) =>
+    `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, und verkauft daher nicht ohne Netz; ermitteln Sie die höchste verkaufte Nummer und geben Sie an diesem Kiosk ein: write-off ${reserve}`,
+  own_reserve_held_back: (reserve) =>
+    `dieser Kiosk bekommt keinen neuen Vorrat, solange Nummern aus Vorrat ${reserve} zurückgehalten werden; importieren Sie deren Verkäufe, oder starten Sie ihn mit --rejoin, während alle anderen Kioske laufen`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
   no_ledger: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,

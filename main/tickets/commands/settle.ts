@@ -5,7 +5,7 @@ import { askedItems, type Note, type ReserveSale } from '../../../shared/reserve
 import { takingsOf } from '../../../shared/takings';
 import { placeOf } from '../places';
 import type { Pool } from '../pool';
-import { reserveOfSale } from '../reserves';
+import { asPrinted, reserveOfSale } from '../reserves';
 import { SaleMatcher } from '../saleScan';
 import { type Sale, saleId, sameItems, soldItems, ticketsOf, totalOf } from '../sales';
 import { unreportedKey, wasAdmittedUnreported } from './admit';
@@ -39,9 +39,8 @@ export const settle: Meaning<SettleCommand> = {
 export const importSale: Meaning<ImportCommand> = {
   contents: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
-    // The ledger may be a copy from before the tickets were printed. So every later print is a copy.
-    const marks = { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) };
-    return { ok: true, op: 'import', ...enter(state, { ...sale, marks }, slot, index), slot };
+    // The ledger may be a copy from before the tickets were printed.
+    return { ok: true, op: 'import', ...enter(state, asPrinted(sale), slot, index), slot };
   },
 };
 

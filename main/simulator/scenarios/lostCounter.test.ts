@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import type { Site } from '../site';
+import { ended } from './harness';
+import { loseCounter } from './lostCounter';
+
+const escrow = (site: Site) => site.kiosk(3).engine!.escrow;
+
+function writeOff(site: Site, upTo: number): void {
+  ended(site, site.submit(3, { op: 'write-off', reserve: escrow(site).lostReserve!.id, soldUpTo: [{ event: 'demo', upTo }] }));
+  site.run(5_000);
+}
+
+describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) => {
+  it('votes, reports its sales, and sells offline again after the write-off and a restart', () => {
+    const { site, highest } = loseCounter(seed, 'intact');
+    expect(site.sold(1)).toBe(3);
+    writeOff(site, highest);
+    site.crash(3);
+    site.isolate(3, true);
+    site.start(3);
+    expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: true, unreported: true });
+  });
+
+  it('never frees a number whose sale it has forgotten, and stays idle', () => {
+    const { site, highest } = loseCounter(seed, 'old');
+    expect(site.sold(1)).toBe(2);
+    writeOff(site, highest);
+    const { applied } = site.kiosk(1).tickets;
+    site.run(10_000);
+    expect(site.kiosk(1).tickets.applied).toBe(applied);
+    expect(escrow(site).lostReserve?.items).toMatchObject([{ tickets: [highest] }]);
+  });
+});

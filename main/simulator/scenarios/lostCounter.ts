@@ -1,0 +1,37 @@
+import type { Site, SiteOptions } from '../site';
+import { ended, opened } from './harness';
+
+/**
+ * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket.
+ * Then the network returns, while kiosk 2 is down.
+ * @param ledger an old ledger has only the first sale, without its print claim
+ * @returns the site, and the highest number that was sold offline
+ */
+export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Partial<SiteOptions> = {}): { site: Site; highest: number } {
+  const site = opened(seed, { keep: 10, capacity: 100, ...options });
+  const kiosk = site.kiosk(3);
+  const sell = () => {
+    const result = ended(site, site.buy(3, 1));
+    if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
+    return { sale: result.sale, number: result.items[0]!.tickets[0]! };
+  };
+  site.run(5_000);
+  site.isolate(3, true);
+  site.run(3_000);
+  const first = sell();
+  const oldLength = kiosk.disk.ledger.length;
+  ended(site, site.print(3, first.sale, [first.number]));
+  const highest = sell().number;
+
+  site.crash(3);
+  kiosk.loseCounter(ledger === 'old' ? oldLength : kiosk.disk.ledger.length);
+  site.start(3);
+  const third = site.buy(3, 1);
+  site.run(3_000);
+
+  site.crash(2);
+  site.heal();
+  ended(site, third);
+  site.run(5_000);
+  return { site, highest };
+}
