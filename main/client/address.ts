@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { writeDurably } from '../storage/files';
 
 /** Longest path of a local socket. The system silently cuts longer ones. */
 const PATH_BYTES_MAX = 100;
@@ -41,7 +42,7 @@ export async function endpointAddress(data: string): Promise<string> {
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );
-  await writeFile(path.join(data, NOTE), `${file}\n`);
+  await writeDurably(path.join(data, NOTE), `${file}\n`);
   return file;
 }
 

@@ -6,11 +6,10 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { said } from '../../shared/said';
 import { settingsSchema } from '../../shared/settings';
 import { portSchema, type SiteFile, siteIdSchema } from '../../shared/site';
-import { replaceFile } from '../site/files';
 import { fromCaller, homeFolder, installationFile, installedSiteFile } from '../site/folders';
 import { type Loaded, loadSite, refused } from '../site/load';
 import { installProvisioning, openProvisioning, type Provisioning } from '../site/provisioning';
-import { makeFolder } from '../storage/files';
+import { makeFolder, writeDurably } from '../storage/files';
 
 /** How this machine was set up for this user: the kiosk to start if no other is named. */
 const installationSchema = z.object({
@@ -79,7 +78,7 @@ export async function install(
 
 /** Changes take effect at the next start. */
 export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
-  await replaceFile(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
+  await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
 }
 
 function isOf(before: Installation | null, { site, kiosk }: Provisioning): before is Installation {

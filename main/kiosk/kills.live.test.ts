@@ -131,7 +131,7 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
     await at.kiosk(1).end('SIGKILL');
     await promisedAtLeast(at, 1, promised, 'after a snapshot');
     const steps = await readSteps(record);
-    for (const file of ['part-#-#.bin', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
+    for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
     const firstSegment = path.join(at.data(1), 'journal-000001.db');

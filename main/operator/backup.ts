@@ -7,7 +7,7 @@ import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';
 import { loadTicketKey } from '../site/ticketKeys';
 import { readArchive, SnapshotFolder } from '../storage';
-import { writeExport } from './exportFile';
+import { HistoryError, writeExport } from './exportFile';
 import { findPlace, kioskOf, type Place } from './place';
 import { readCodeFile, writeCodeFile } from './sealedFile';
 import { ownerOf } from './source';
@@ -94,7 +94,6 @@ export async function runBackup(args: readonly string[], output: Output): Promis
     if (signature === null) output.error(`it is NOT SIGNED: ${key.ok ? '' : key.sentence}\n`);
     return WRITTEN;
   } catch (error) {
-    if (error instanceof NotWhole) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${error.message}`);
     const { code, message } = error as NodeJS.ErrnoException;
     return fail(NOT_WRITTEN, `${target} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`);
   }
@@ -108,10 +107,7 @@ async function whyNotOf({ site, spec, data }: Place): Promise<string | null> {
   return `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`;
 }
 
-/** A history that is not complete. The message says what to do. */
-class NotWhole extends Error {}
-
-/** All entries of a data folder's history. @throws NotWhole at the end if entries are missing */
+/** All entries of a data folder's history. @throws HistoryError at the end if entries are missing */
 async function* wholeHistory(data: string): AsyncGenerator<AppliedEntry> {
   // Read the snapshot first: the history grows meanwhile, and must reach at least this slot.
   const snapshot = await new SnapshotFolder(data).newest();
@@ -126,15 +122,15 @@ async function* wholeHistory(data: string): AsyncGenerator<AppliedEntry> {
   switch (end.kind) {
     case 'end':
       if (snapshot === null || last >= snapshot.slot) return;
-      throw new NotWhole(
+      throw new HistoryError(
         `its history ends at slot ${last}, but there is a snapshot of slot ${snapshot.slot}: start the kiosk, which fetches the rest from the others, or back up another kiosk`,
       );
     case 'gap':
-      throw new NotWhole(
+      throw new HistoryError(
         `its history up to slot ${end.last} is still being fetched from the other kiosks: try later, or back up another kiosk`,
       );
     case 'damaged':
-      throw new NotWhole(
+      throw new HistoryError(
         `its file ${end.file} is damaged or was changed at slot ${end.slot}: start the kiosk, which fetches it from the others, or back up another kiosk`,
       );
   }

@@ -1,13 +1,12 @@
 import { createHash, type KeyObject, sign, verify } from 'node:crypto';
-import { createReadStream, createWriteStream } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import { kioskIdSchema } from '../../shared/ballot';
-import { syncFile } from '../storage/files';
+import { writeDurably } from '../storage/files';
 import { Proof } from './proof';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 
@@ -18,7 +17,6 @@ import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 const FORMAT = 1;
 /** The site's key also signs tickets. The context makes sure that neither signature can be used as the other. */
 const CONTEXT = 'quorum-kiosk export 1';
-const FILE_MODE = 0o600;
 
 const headSchema = z.strictObject({
   export: z.literal('quorum-kiosk'),
@@ -46,6 +44,9 @@ export type ExportTail = z.infer<typeof tailSchema>;
 
 export type ExportEnd = { readonly kind: 'whole'; readonly tail: ExportTail } | { readonly kind: 'broken'; readonly what: string };
 
+/** A history that is wrong or incomplete, so that no backup is written. */
+export class HistoryError extends Error {}
+
 function signedText(uid: string, { slots, hash, digest }: Omit<ExportTail, 'signature'>): Buffer {
   return Buffer.from(`${CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
 }
@@ -62,11 +63,9 @@ export async function writeExport(
   key: KeyObject | null,
   code: string | null = null,
 ): Promise<{ readonly ok: true; readonly tail: ExportTail } | { readonly ok: false; readonly sentence: string }> {
-  const draft = `${file}.new`;
   const digest = createHash('sha256');
   const proof = new Proof();
   let tail: ExportTail | null = null;
-  let fault: string | null = null;
   const line = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     digest.update(text);
@@ -76,36 +75,28 @@ export async function writeExport(
     yield line({ export: 'quorum-kiosk', format: FORMAT, ...head });
     for await (const entry of entries) {
       const finding = proof.take(entry);
-      if (finding !== null) {
-        fault = `slot ${finding.slot}: ${finding.what}`;
-        return;
-      }
+      if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
       yield line(entry);
     }
     const { slots, hash } = proof.totals;
+    if (slots === 0) throw new HistoryError('the log has no entries yet');
     const unsigned = { slots, hash, digest: digest.digest('hex') };
     const signature = key === null ? null : sign(null, signedText(head.uid, unsigned), key).toString('base64');
     tail = { ...unsigned, signature };
     yield `${JSON.stringify(tail)}\n`;
   }
+  const stages = code === null ? [createGzip()] : [createGzip(), await sealing(code)];
+  const packed = stages.at(-1)!;
+  // An error of any stage reaches the reader of the last one.
+  void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
-    // An earlier attempt may have left a file that others can read.
-    await rm(draft, { force: true });
-    const target = createWriteStream(draft, { mode: FILE_MODE, flags: 'wx' });
-    if (code === null) await pipeline(lines, createGzip(), target);
-    else await pipeline(lines, createGzip(), await sealing(code), target);
-    if (fault === null && proof.slots === 0) fault = 'the log has no entries yet';
-    if (tail === null || fault !== null) {
-      await rm(draft, { force: true });
-      return { ok: false, sentence: fault ?? 'nothing was written' };
-    }
-    await syncFile(draft);
-    await rename(draft, file);
+    await writeDurably(file, packed);
+    return { ok: true, tail: tail! };
   } catch (error) {
-    await rm(draft, { force: true });
+    packed.destroy();
+    if (error instanceof HistoryError) return { ok: false, sentence: error.message };
     throw error;
   }
-  return { ok: true, tail };
 }
 
 /** An open backup: its first line, then its entries, then how it ended. */

@@ -1,11 +1,12 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { open, readFile, writeFile } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 import { Transform, type TransformCallback } from 'node:stream';
 import { z } from 'zod';
 import { type Loaded, refused } from '../site/load';
 import { ownCommand } from '../site/remedies';
 import { CIPHER, COST, COST_MAX, isLongCode, keyOf, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
+import { createDurably } from '../storage/files';
 
 /**
  * A file that is encrypted with a code. The first line says how. Then come pieces, each with a nonce made of its position and of whether
@@ -25,7 +26,6 @@ const BEGINNING = '{"sealed":';
 const HEAD_MAX_BYTES = 512;
 export const PIECE_BYTES = 64 * 1024;
 const NONCE_BYTES = 12;
-const CODE_MODE = 0o600;
 
 /** Why an encrypted file can't be read. */
 export class SealError extends Error {}
@@ -148,7 +148,7 @@ export async function readCodeFile(file: string, sealing: boolean): Promise<Load
 /** Writes a new code to a new file that only its owner can read. @returns null, or why not */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
-    await writeFile(file, `${newCode()}\n`, { mode: CODE_MODE, flag: 'wx' });
+    await createDurably(file, `${newCode()}\n`);
     return null;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

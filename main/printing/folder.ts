@@ -1,9 +1,7 @@
-import { access, mkdir, open, rename } from 'node:fs/promises';
+import { access } from 'node:fs/promises';
 import path from 'node:path';
+import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import type { PrintJob } from './records';
-
-const FILE_MODE = 0o600;
-const FOLDER_MODE = 0o700;
 
 export type Written = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
 
@@ -17,16 +15,8 @@ function pdfFile(folder: string, job: PrintJob): string {
 export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<Written> {
   const file = pdfFile(folder, job);
   try {
-    await mkdir(folder, { recursive: true, mode: FOLDER_MODE });
-    const draft = `${file}.part`;
-    const handle = await open(draft, 'w', FILE_MODE);
-    try {
-      await handle.writeFile(pdf);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    await rename(draft, file);
+    await makeFolder(folder, FOLDER_MODE);
+    await writeDurably(file, pdf);
     return { ok: true, file };
   } catch (error) {
     return { ok: false, detail: `${folder} (${(error as NodeJS.ErrnoException).code ?? String(error)})` };

@@ -1,10 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { mkdir, open, rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import { saleIdSchema } from '../../shared/commands/fields';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/printing';
 import { ENGLISH, type SaidCode, told } from '../../shared/said';
+import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */
 const saidSchema = z.object({
@@ -12,8 +13,6 @@ const saidSchema = z.object({
   values: z.array(z.unknown()),
 });
 
-const FILE_MODE = 0o600;
-const FOLDER_MODE = 0o700;
 const JOB_SUFFIX = '.job.json';
 const CHOICE_FILE = 'choice.json';
 /** Jobs that were ordered together differ by the number at the end of their ids. Built on first use, because it takes 8 ms. */
@@ -110,33 +109,12 @@ export class Records {
   }
 
   private async write(name: string, value: unknown): Promise<void> {
-    const file = path.join(this.folder, name);
-    const draft = `${file}.new`;
     try {
-      await mkdir(this.folder, { recursive: true, mode: FOLDER_MODE });
-      const handle = await open(draft, 'w', FILE_MODE);
-      try {
-        await handle.writeFile(JSON.stringify(value));
-        await handle.sync();
-      } finally {
-        await handle.close();
-      }
-      await rename(draft, file);
-      await this.syncFolder();
+      await makeFolder(this.folder, FOLDER_MODE);
+      await writeDurably(path.join(this.folder, name), JSON.stringify(value));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       throw told('queue_unwritable', this.folder, code ?? String(error));
-    }
-  }
-
-  /** Syncs the folder, so that a new file name is durable. Windows can't open a folder and does not need it. */
-  private async syncFolder(): Promise<void> {
-    if (process.platform === 'win32') return;
-    const folder = await open(this.folder, 'r');
-    try {
-      await folder.sync();
-    } finally {
-      await folder.close();
     }
   }
 }

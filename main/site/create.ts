@@ -1,11 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/site';
-import { makeFolder } from '../storage/files';
+import { makeFolder, writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
-import { replaceFile } from './files';
 import { kiosksInUse, recordIssued } from './issued';
 import { authorityFolder, BUNDLE_FILES, bundleFolder, type Loaded, loadSite, refused, serialOf, siteFileIn } from './load';
 import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey } from './ticketKeys';
@@ -53,7 +52,7 @@ export async function createSite(options: CreateOptions): Promise<Loaded<{ reado
     return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
   }
   await makeFolder(folder);
-  await writeFile(unfinished, '');
+  await writeDurably(unfinished, '');
   const authority = await createAuthority(options.site, draft.uid);
   await writeAuthority(folder, authority);
   for (const { id, host } of parsed.site.kiosks) await writeBundle(folder, authority, id, host);
@@ -179,7 +178,7 @@ export async function writeBundle(
   await recordIssued(folder, kiosk, serialOf(pair.cert));
   await writePair(target, BUNDLE_FILES, pair);
   await copyTicketKey(authorityFolder(folder), target);
-  await replaceFile(path.join(target, BUNDLE_FILES.ca), authority.cert, FILE_MODE);
+  await writeDurably(path.join(target, BUNDLE_FILES.ca), authority.cert, FILE_MODE);
 }
 
 export async function writeAuthority(folder: string, authority: KeyAndCertificate): Promise<void> {
@@ -188,12 +187,12 @@ export async function writeAuthority(folder: string, authority: KeyAndCertificat
 
 async function writePair(target: string, names: { readonly key: string; readonly cert: string }, pair: KeyAndCertificate): Promise<void> {
   await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await replaceFile(path.join(target, names.key), pair.key, KEY_MODE);
-  await replaceFile(path.join(target, names.cert), pair.cert, FILE_MODE);
+  await writeDurably(path.join(target, names.key), pair.key, KEY_MODE);
+  await writeDurably(path.join(target, names.cert), pair.cert, FILE_MODE);
 }
 
 export function writeSite(file: string, site: SiteFile): Promise<void> {
-  return replaceFile(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
+  return writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
 }
 
 async function exists(file: string): Promise<boolean> {

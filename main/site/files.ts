@@ -1,11 +1,4 @@
-import { readFile, rename, writeFile } from 'node:fs/promises';
-
-/** Replaces a file by a complete new one: running kiosks read the site's files when they change. */
-export async function replaceFile(file: string, text: string, mode: number): Promise<void> {
-  const draft = `${file}.new`;
-  await writeFile(draft, text, { mode });
-  await rename(draft, file);
-}
+import { readFile } from 'node:fs/promises';
 
 /** The text of a file; null if it does not exist. */
 export async function readIfThere(file: string): Promise<string | null> {

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { certificateName, type SiteFile } from '../../shared/site';
-import { readIfThere, replaceFile } from './files';
+import { writeDurably } from '../storage/files';
+import { readIfThere } from './files';
 import { authorityFolder } from './load';
 
 const FILE_MODE = 0o644;
@@ -14,7 +15,7 @@ function issuedFile(siteFolder: string): string {
 /** Call this before writing the certificate anywhere: one that is not in the list can't be revoked. */
 export async function recordIssued(siteFolder: string, kiosk: KioskId, serial: string): Promise<void> {
   const file = issuedFile(siteFolder);
-  await replaceFile(file, `${(await readIfThere(file)) ?? ''}${certificateName(kiosk)} ${serial}\n`, FILE_MODE);
+  await writeDurably(file, `${(await readIfThere(file)) ?? ''}${certificateName(kiosk)} ${serial}\n`, FILE_MODE);
 }
 
 /** Serial numbers of all certificates of a kiosk, oldest first. */

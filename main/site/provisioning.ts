@@ -5,8 +5,8 @@ import { PROVISIONING_MAX_LENGTH } from '../../shared/assistant';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { said } from '../../shared/said';
 import { siteIdSchema, siteSchema } from '../../shared/site';
-import { makeFolder } from '../storage/files';
-import { readIfThere, replaceFile } from './files';
+import { makeFolder, writeDurably } from '../storage/files';
+import { readIfThere } from './files';
 import { isShutOut, kiosksInUse } from './issued';
 import { BUNDLE_FILES, bundleFolder, checkBundle, type Loaded, loadBundle, loadSite, refused, siteFileIn } from './load';
 import { ownCommand } from './remedies';
@@ -141,7 +141,7 @@ export async function writeProvisioning(
     if (!contents.ok) return contents;
     const code = newCode();
     const file = path.join(target, `${site.value.site}-kiosk-${kiosk}${PROVISIONING_EXTENSION}`);
-    await replaceFile(file, await sealProvisioning(contents.value, code), KEY_MODE);
+    await writeDurably(file, await sealProvisioning(contents.value, code), KEY_MODE);
     const name = site.value.kiosks.find(({ id }) => id === kiosk)?.name ?? '';
     written.push({ kiosk, name, file, code });
   }
@@ -208,12 +208,12 @@ export async function installProvisioning(
   const target = bundleFolder(folder, kiosk);
   await makeFolder(folder, PRIVATE_FOLDER_MODE);
   await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await replaceFile(path.join(target, BUNDLE_FILES.key), bundle.key, KEY_MODE);
-  await replaceFile(path.join(target, BUNDLE_FILES.cert), bundle.cert, FILE_MODE);
-  await replaceFile(path.join(target, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
-  if (ticketKey !== null) await replaceFile(path.join(target, TICKET_KEY_FILE), ticketKey, KEY_MODE);
-  if (ticketPublicKey !== null) await replaceFile(ticketPublicFile(folder), ticketPublicKey, FILE_MODE);
+  await writeDurably(path.join(target, BUNDLE_FILES.key), bundle.key, KEY_MODE);
+  await writeDurably(path.join(target, BUNDLE_FILES.cert), bundle.cert, FILE_MODE);
+  await writeDurably(path.join(target, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
+  if (ticketKey !== null) await writeDurably(path.join(target, TICKET_KEY_FILE), ticketKey, KEY_MODE);
+  if (ticketPublicKey !== null) await writeDurably(ticketPublicFile(folder), ticketPublicKey, FILE_MODE);
   // Write this file last: if it exists, everything is there.
-  await replaceFile(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
+  await writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);
   return { ok: true, value: file };
 }

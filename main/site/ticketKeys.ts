@@ -4,7 +4,8 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type Said, said } from '../../shared/said';
 import type { TicketKey } from '../signing/code';
-import { readIfThere, replaceFile } from './files';
+import { writeDurably } from '../storage/files';
+import { readIfThere } from './files';
 import { bundleFolder, type Loaded, refused } from './load';
 import { filesAnew, ownCommand } from './remedies';
 
@@ -42,7 +43,7 @@ export async function makeTicketKey(siteFolder: string, authority: string, bundl
   const key = (await readIfThere(path.join(authority, TICKET_KEY_FILE))) ?? newKey();
   await spread(key, authority, bundles);
   // Write this file last: if it exists, everything is there.
-  await replaceFile(ticketPublicFile(siteFolder), publicText(createPublicKey(createPrivateKey(key))), FILE_MODE);
+  await writeDurably(ticketPublicFile(siteFolder), publicText(createPublicKey(createPrivateKey(key))), FILE_MODE);
 }
 
 /** Makes a new signing key. Tickets signed with older ones stay valid. @returns the number of valid keys */
@@ -56,7 +57,7 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
   const key = newKey();
   const good = [createPublicKey(createPrivateKey(key)), ...before.value];
   // Publish the key before anything is signed with it.
-  await replaceFile(ticketPublicFile(siteFolder), good.map(publicText).join(''), FILE_MODE);
+  await writeDurably(ticketPublicFile(siteFolder), good.map(publicText).join(''), FILE_MODE);
   await spread(key, authority, bundles);
   return { ok: true, value: good.length };
 }
@@ -70,7 +71,7 @@ export async function dropOldTicketKeys(siteFolder: string, authority: string, b
   const own = createPublicKey(createPrivateKey(key));
   const dropped = before.value.filter((other) => !other.equals(own)).map(publicText);
   const file = path.join(siteFolder, DROPPED_FILE);
-  if (dropped.length > 0) await replaceFile(file, dropped.join('') + ((await readIfThere(file)) ?? ''), FILE_MODE);
+  if (dropped.length > 0) await writeDurably(file, dropped.join('') + ((await readIfThere(file)) ?? ''), FILE_MODE);
   await makeTicketKey(siteFolder, authority, bundles);
   return { ok: true, value: 1 };
 }
@@ -84,13 +85,13 @@ function publicText(key: KeyObject): string {
 }
 
 async function spread(key: string, authority: string, bundles: readonly string[]): Promise<void> {
-  for (const folder of [authority, ...bundles]) await replaceFile(path.join(folder, TICKET_KEY_FILE), key, KEY_MODE);
+  for (const folder of [authority, ...bundles]) await writeDurably(path.join(folder, TICKET_KEY_FILE), key, KEY_MODE);
 }
 
 /** Copies the site's key into a new bundle. A site that is being created has none yet. */
 export async function copyTicketKey(authority: string, bundle: string): Promise<void> {
   const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
-  if (key !== null) await replaceFile(path.join(bundle, TICKET_KEY_FILE), key, KEY_MODE);
+  if (key !== null) await writeDurably(path.join(bundle, TICKET_KEY_FILE), key, KEY_MODE);
 }
 
 /** Reads a kiosk's signing key and the valid public keys. Without a key it sells but does not print. */

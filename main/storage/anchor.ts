@@ -17,7 +17,7 @@ export interface Origin {
 /** Creates the anchor of a file if it is missing, and returns the text that the file has to record. @throws the system's error */
 export async function ensureAnchor(file: string): Promise<string> {
   const anchor = anchorFile(file);
-  if ((await sizeOf(anchor)) === null) await writeDurably(anchor, () => '');
+  if ((await sizeOf(anchor)) === null) await writeDurably(anchor, '');
   return identify(anchor);
 }
 

@@ -5,13 +5,11 @@ import type { Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { said } from '../../shared/said';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder } from './files';
+import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
 import { asciiJson, lineBytes, linesOf, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
 export const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
-/** Suffix of an unfinished file. It is deleted after a crash. */
-const UNFINISHED = '.new';
 export const OPEN_NAME = /^(\d{12})-open\.db$/;
 /** A file is closed for good ("sealed") at this many bytes or entries, whichever comes first. */
 const FILE_BYTES = 1024 * 1024;
@@ -214,16 +212,7 @@ export class Archive {
   }
 
   private async writeSealed(file: Sealed, entries: readonly AppliedEntry[]): Promise<void> {
-    const name = sealedName(file);
-    const handle = await open(path.join(this.folder, `${name}${UNFINISHED}`), 'w', FILE_MODE);
-    try {
-      await handle.writeFile(linesOf(entries.map(payloadOf), false));
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    await rename(path.join(this.folder, `${name}${UNFINISHED}`), path.join(this.folder, name));
-    await syncFolder(this.folder);
+    await writeDurably(path.join(this.folder, sealedName(file)), linesOf(entries.map(payloadOf), false));
   }
 
   private async begin(first: Slot): Promise<OpenFile> {

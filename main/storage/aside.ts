@@ -11,7 +11,7 @@ const STAYS = new Set([ASIDE, 'endpoint', 'logs']);
 /** Durably marks the data in the folder as not to be used again. */
 export async function retire(folder: string, reason: string): Promise<void> {
   if (await retirement(folder)) return;
-  await writeDurably(path.join(folder, RETIRED), () => `${JSON.stringify({ reason })}\n`);
+  await writeDurably(path.join(folder, RETIRED), `${JSON.stringify({ reason })}\n`);
 }
 
 /** Why the data in the folder must not be used again, or null. */

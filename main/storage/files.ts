@@ -1,9 +1,15 @@
 import { createHash } from 'node:crypto';
-import { copyFile, type FileHandle, mkdir, open, rename, rm, stat, truncate } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, rename, rm, stat, truncate } from 'node:fs/promises';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 export const FILE_MODE = 0o600;
 export const FOLDER_MODE = 0o700;
+/** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
+export const UNFINISHED = '.new';
+/** Windows refuses to replace a file that another program has open, such as a virus scanner. These are its errors, and the waits. */
+const BUSY = ['EPERM', 'EACCES', 'EBUSY'];
+const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
 /**
  * Size of a file in bytes; null only if it does not exist. Any other error is thrown: NeDB would create an empty journal in place
@@ -36,8 +42,8 @@ export async function readWhole(file: string): Promise<Buffer> {
   }
 }
 
-async function withHandle(file: string, flags: string, use: (handle: FileHandle) => Promise<void>): Promise<void> {
-  const handle = await open(file, flags, FILE_MODE);
+async function withHandle(file: string, flags: string, use: (handle: FileHandle) => Promise<void>, mode = FILE_MODE): Promise<void> {
+  const handle = await open(file, flags, mode);
   try {
     await use(handle);
   } finally {
@@ -64,46 +70,92 @@ export async function madeAt(file: string | FileHandle): Promise<string> {
   return String((await (typeof file === 'string' ? stat(file, { bigint: true }) : file.stat({ bigint: true }))).birthtimeNs);
 }
 
+/** Text (written as UTF-8), bytes, a stream, or a function from the new file's `madeAt` to its text. */
+export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
+
 /**
- * Writes a small file atomically: after a crash it is complete or missing.
- * @param text gets the creation time of the file, as `madeAt` returns it
+ * Creates or replaces a file atomically, and resolves once it is durable. A reader, also after a crash, finds either the old contents or
+ * the new ones. Every whole file of the product is written here. Calls for the same file must not overlap.
+ * @param mode permission bits; by default only the owner has access
+ * @throws the error of the system or the stream
  */
-export async function writeDurably(file: string, text: (made: string) => string): Promise<void> {
-  const temporary = `${file}.new`;
-  await rm(temporary, { force: true });
-  await withHandle(temporary, 'w', async (handle) => {
-    await handle.writeFile(text(await madeAt(handle)));
+export async function writeDurably(file: string, contents: Contents, mode = FILE_MODE): Promise<void> {
+  const temporary = `${file}${UNFINISHED}`;
+  const fill = async (handle: FileHandle) => {
+    const data = typeof contents === 'function' ? contents(await madeAt(handle)) : contents;
+    for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);
     await handle.sync();
+  };
+  // A leftover may be a link, or readable by others.
+  await rm(temporary, { force: true });
+  try {
+    await withHandle(temporary, 'wx', fill, mode);
+    await retryWhileBusy(() => rename(temporary, file));
+  } catch (error) {
+    await rm(temporary, { force: true }).catch(() => undefined);
+    throw error;
+  }
+  // Windows can't sync a folder. Flushing the file also flushes its metadata.
+  await (process.platform === 'win32' ? retryWhileBusy(() => syncFile(file)) : syncName(file));
+}
+
+/**
+ * Like `writeDurably`, but never replaces a file. It claims the name with an empty file first, which a crash may leave behind.
+ * @throws the system's error: EEXIST if the name is taken
+ */
+export async function createDurably(file: string, contents: Contents): Promise<void> {
+  await (await open(file, 'wx', FILE_MODE)).close();
+  try {
+    await writeDurably(file, contents);
+  } catch (error) {
+    await rm(file, { force: true }).catch(() => undefined);
+    throw error;
+  }
+}
+
+async function retryWhileBusy(action: () => Promise<void>): Promise<void> {
+  for (const ms of process.platform === 'win32' ? BUSY_WAITS_MS : []) {
+    try {
+      return await action();
+    } catch (error) {
+      if (!BUSY.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+      await sleep(ms);
+    }
+  }
+  return action();
+}
+
+/** Makes a name durable. Network shares that can't sync a folder may still take a backup; the store itself insists on `syncFolder`. */
+async function syncName(file: string): Promise<void> {
+  await syncFolder(path.dirname(file)).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EINVAL') throw error;
   });
-  await rename(temporary, file);
-  await syncFolder(path.dirname(file));
 }
 
 /** Truncates a file, after saving a copy of it. Returns the copy's name. */
 export async function cutAside(file: string, bytes: number, contents: Buffer): Promise<string> {
   const mark = createHash('sha256').update(contents).digest('hex').slice(0, 12);
   const copy = `${file}.torn-${mark}`;
-  await copyFile(file, copy);
-  await syncFile(copy);
+  await writeDurably(copy, contents);
   await truncate(file, bytes);
   await syncFile(file);
-  await syncFolder(path.dirname(file));
   return copy;
 }
 
 /**
- * Makes a folder and its missing parents. Node's recursive mkdir never returns where the system refuses a new folder with ENOENT,
+ * Makes a folder and its missing parents, durably. Node's recursive mkdir never returns where the system refuses a new folder with ENOENT,
  * as in /proc.
  * @throws the system's error, with the path that can't be made
  */
 export async function makeFolder(folder: string, mode?: number): Promise<void> {
   const missing: string[] = [];
-  for (let at = path.resolve(folder); !(await isFolder(at)); at = path.dirname(at)) missing.unshift(at);
+  for (let at = path.resolve(folder); at !== path.dirname(at) && !(await isFolder(at)); at = path.dirname(at)) missing.unshift(at);
   for (const next of missing) {
     await mkdir(next, mode === undefined ? {} : { mode }).catch(async (error: NodeJS.ErrnoException) => {
       // Another process may have made it. Or it is a file.
       if (error.code !== 'EEXIST' || !(await isFolder(next))) throw error;
     });
+    await syncName(next);
   }
 }
 

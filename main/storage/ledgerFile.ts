@@ -117,5 +117,5 @@ async function makeCounter(file: string): Promise<string> {
 }
 
 function count(file: string, records: number): Promise<void> {
-  return writeDurably(file, () => `${records}\n`);
+  return writeDurably(file, `${records}\n`);
 }

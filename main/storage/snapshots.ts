@@ -1,11 +1,11 @@
-import { mkdir, open, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import { said } from '../../shared/said';
 import { SNAPSHOT_PART_BYTES, SNAPSHOT_PART_KINDS, type Snapshot, type SnapshotPart } from '../../shared/snapshot';
 import { newer, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
 import { linesOf, scan } from './line';
 
 const FOLDER = 'snapshot';
@@ -64,9 +64,8 @@ export class SnapshotFolder {
       const known = this.files.get(part.bytes);
       parts.push(known ?? (await this.writePart(snapshot.slot, index, part)));
     }
-    await syncFolder(this.folder);
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
-    await writeDurably(this.manifestFile(snapshot.slot), () => linesOf([JSON.stringify({ _id: 1, m: manifest })], true).toString('latin1'));
+    await writeDurably(this.manifestFile(snapshot.slot), linesOf([JSON.stringify({ _id: 1, m: manifest })], true));
     for (const [index, part] of snapshot.parts.entries()) this.files.set(part.bytes, parts[index]!);
     await this.tidy(manifest);
   }
@@ -77,13 +76,7 @@ export class SnapshotFolder {
 
   private async writePart(slot: number, index: number, { kind, bytes }: SnapshotPart): Promise<Manifest['parts'][number]> {
     const file = `part-${String(slot).padStart(12, '0')}-${String(index).padStart(5, '0')}.bin`;
-    const handle = await open(path.join(this.folder, file), 'w', FILE_MODE);
-    try {
-      await handle.writeFile(bytes);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
+    await writeDurably(path.join(this.folder, file), bytes);
     return { kind, file, bytes: bytes.length, crc: crc32(bytes) };
   }
 

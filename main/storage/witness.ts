@@ -1,9 +1,9 @@
 import { constants } from 'node:fs';
-import { type FileHandle, open, readFile, writeFile } from 'node:fs/promises';
+import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
-import { FILE_MODE, FOLDER_MODE, madeAt, makeFolder, sizeOf } from './files';
+import { createDurably, FILE_MODE, FOLDER_MODE, madeAt, makeFolder, sizeOf } from './files';
 
 const DIGITS = 16;
 
@@ -75,10 +75,10 @@ export class Witness {
 export async function noteSales(folder: string, data: string, uid: string): Promise<void> {
   for (const file of filesOf(folder, data, salesOf(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
-      .then(() => writeFile(file, '', { mode: FILE_MODE }))
+      .then(() => createDurably(file, ''))
       .then(
         () => true,
-        () => false,
+        ({ code, syscall }: NodeJS.ErrnoException) => code === 'EEXIST' && syscall === 'open',
       );
     if (isWritten) return;
   }

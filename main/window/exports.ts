@@ -1,11 +1,9 @@
-import { mkdir, open } from 'node:fs/promises';
 import path from 'node:path';
 import type { Exported } from '../../shared/ipc';
 import type { CsvFile } from '../../shared/reports';
 import { told } from '../../shared/said';
+import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
 
-const FILE_MODE = 0o600;
-const FOLDER_MODE = 0o700;
 /** Most files with the same name. */
 const NAMES_MAX = 1_000;
 
@@ -17,7 +15,7 @@ export async function writeExport(folder: string, { name, text, rows }: CsvFile)
 /** Writes a file under an unused name. @returns its path @throws Error with a message for the clerk */
 export async function writeFresh(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
   try {
-    await mkdir(folder, { recursive: true, mode: FOLDER_MODE });
+    await makeFolder(folder, FOLDER_MODE);
     const { name: base, ext } = path.parse(path.basename(name));
     for (let copy = 1; copy <= NAMES_MAX; copy += 1) {
       const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
@@ -31,12 +29,7 @@ export async function writeFresh(folder: string, name: string, contents: string 
 
 async function writeNew(file: string, contents: string | Uint8Array): Promise<boolean> {
   try {
-    const handle = await open(file, 'wx', FILE_MODE);
-    try {
-      await handle.writeFile(contents);
-    } finally {
-      await handle.close();
-    }
+    await createDurably(file, contents);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;

@@ -1,7 +1,8 @@
-import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserWindow } from 'electron';
 import type { KioskService } from '../../shared/service';
+import { writeDurably } from '../storage/files';
 
 /** The first picture is taken when the kiosk sells, or after this time. */
 const FIRST_MS = 10_000;
@@ -19,8 +20,7 @@ export function setupPicture(window: BrowserWindow, service: KioskService, file:
     try {
       const image = await window.webContents.capturePage();
       await mkdir(path.dirname(file), { recursive: true });
-      await writeFile(`${file}.new`, image.toPNG());
-      await rename(`${file}.new`, file);
+      await writeDurably(file, image.toPNG(), 0o644);
     } catch (error) {
       log(`could not write a picture to ${file}: ${(error as Error).message}`);
     }

@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { rename, writeFile } from 'node:fs/promises';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { type Settings, settingsSchema } from '../../shared/settings';
-
-const FILE_MODE = 0o600;
+import { writeDurably } from '../storage/files';
 
 /** The window's settings in their own file. If it can't be read, the defaults count. */
 export class SettingsFile {
@@ -50,8 +48,7 @@ export class SettingsFile {
 
   private async write(settings: Settings): Promise<void> {
     try {
-      await writeFile(`${this.file}.new`, JSON.stringify(settings), { mode: FILE_MODE });
-      await rename(`${this.file}.new`, this.file);
+      await writeDurably(this.file, JSON.stringify(settings));
     } catch (error) {
       this.log(`could not write the settings to ${this.file}: ${(error as Error).message}`);
     }

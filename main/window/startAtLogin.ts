@@ -1,6 +1,7 @@
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { makeFolder, writeDurably } from '../storage/files';
 import { app } from './electron';
 
 /** The autostart file on Linux, where Electron has no function for it. */
@@ -28,6 +29,6 @@ export async function setStartAtLogin(wanted: boolean): Promise<void> {
     `Exec=${execWord(process.env.APPIMAGE ?? process.execPath)}`,
     'Icon=quorum-kiosk',
   ];
-  await mkdir(path.dirname(file), { recursive: true });
-  await writeFile(file, `${entry.join('\n')}\n`);
+  await makeFolder(path.dirname(file));
+  await writeDurably(file, `${entry.join('\n')}\n`);
 }

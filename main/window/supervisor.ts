@@ -1,15 +1,15 @@
 import { execFile } from 'node:child_process';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { FATAL_STATUS } from '../kiosk/failStop';
+import { writeDurably } from '../storage/files';
 
 const execute = promisify(execFile);
 
 export const UNIT = 'quorum-kiosk.service';
 /** This environment variable is set if systemd started the kiosk. */
 const MARK = 'QUORUM_KIOSK_SUPERVISED';
-const FILE_MODE = 0o600;
 /** Exists if the last run ended with an internal error. In the user's runtime folder, named like the unit. */
 const WRONG_FILE = '%t/%N.wrong';
 
@@ -75,7 +75,7 @@ export async function handOver(): Promise<string | null> {
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
   const write = async (own: readonly string[]) => {
     const text = unitText([APPIMAGE ?? process.execPath, ...own], process.cwd(), process.env);
-    await writeFile(path.join(folder, UNIT), text, { mode: FILE_MODE });
+    await writeDurably(path.join(folder, UNIT), text);
     await execute('systemctl', ['--user', 'daemon-reload']);
   };
   try {

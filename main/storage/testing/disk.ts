@@ -302,6 +302,7 @@ const FLAGS: Readonly<Record<string, number>> = {
   r: fs.constants.O_RDONLY,
   'r+': fs.constants.O_RDWR,
   w: fs.constants.O_WRONLY | fs.constants.O_CREAT | fs.constants.O_TRUNC,
+  wx: fs.constants.O_WRONLY | fs.constants.O_CREAT,
   a: fs.constants.O_WRONLY | fs.constants.O_CREAT | fs.constants.O_APPEND,
 };
 
@@ -397,7 +398,6 @@ divert(fs, {
 divert(fs.promises, {
   access: (file: string) => disk.call(() => void disk.stat(file)),
   chmod: () => disk.call(() => {}),
-  copyFile: async (from: string, to: string) => writeFile(to, disk.read(from)),
   mkdir: (folder: string, options?: { recursive?: boolean }) => disk.call(() => disk.make(folder, options)),
   open: (file: string, flags: string | number) => disk.call(() => handleOf(disk.openFile(file, flags))),
   readdir: (folder: string) => disk.call(() => disk.list(folder)),

@@ -1,0 +1,90 @@
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createDurably, makeFolder, writeDurably } from './files';
+
+const disk = vi.hoisted(() => ({ calls: [] as string[], busyRenames: 0 }));
+
+vi.mock('node:fs/promises', async (original) => {
+  const real = await original<typeof import('node:fs/promises')>();
+  return {
+    ...real,
+    async rename(from: string, to: string) {
+      if (disk.busyRenames-- > 0) throw Object.assign(new Error('busy'), { code: 'EPERM' });
+      await real.rename(from, to);
+      disk.calls.push('rename');
+    },
+    async open(...args: Parameters<typeof real.open>) {
+      const handle = await real.open(...args);
+      const sync = handle.sync.bind(handle);
+      return Object.assign(handle, { sync: () => sync().then(() => disk.calls.push(`sync ${args[0]}`)) });
+    },
+  };
+});
+
+let root: string;
+let file: string;
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-files-'));
+  file = path.join(root, 'file');
+  disk.calls = [];
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(root, { recursive: true });
+});
+
+it.skipIf(process.platform === 'win32')("syncs a new folder's name, then the contents, then the file's name", async () => {
+  const key = path.join(root, 'keys', 'key');
+  await makeFolder(path.dirname(key));
+  await writeDurably(key, 'secret');
+  expect(disk.calls).toEqual([`sync ${root}`, `sync ${key}.new`, 'rename', `sync ${path.dirname(key)}`]);
+});
+
+it('waits on Windows for a program that has the file open, and opens no folder', async () => {
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  disk.busyRenames = 2;
+  await writeDurably(file, 'new');
+  expect(disk.calls).toEqual([`sync ${file}.new`, 'rename', `sync ${file}`]);
+});
+
+it('leaves the old file and nothing else after a failure', async () => {
+  async function* failing() {
+    yield Buffer.from('half');
+    throw new Error('broken');
+  }
+  await createDurably(file, 'old');
+  await expect(writeDurably(file, failing())).rejects.toThrow('broken');
+  await expect(createDurably(`${file}2`, failing())).rejects.toThrow('broken');
+  await expect(createDurably(file, 'new')).rejects.toMatchObject({ code: 'EEXIST' });
+  expect(await readdir(root)).toEqual(['file']);
+  expect(await readFile(file, 'utf8')).toBe('old');
+});
+
+/** What any module may import from `fs`. None of it can put bytes into a file. */
+const HARMLESS = /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
+/** The modules that do something other than write a whole file, and what they need for it. */
+const EXCEPTIONS = {
+  'kiosk/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
+  'operator/doctor/checks.ts': ['open'], // measures the disk
+  'operator/sealedFile.ts': ['open'], // reads
+  'storage/archive.ts': ['open', 'rename'], // appends and seals
+  'storage/aside.ts': ['rename'], // moves
+  'storage/segment.ts': ['open', 'write'], // appends
+  'storage/witness.ts': ['open'], // overwrites a number in place
+};
+
+it('is the only module of the product that writes whole files', async () => {
+  const main = path.join(import.meta.dirname, '..');
+  const found: Record<string, string[]> = {};
+  for (const entry of await readdir(main, { recursive: true })) {
+    const name = entry.replaceAll(path.sep, '/');
+    if (!name.endsWith('.ts') || /\.test\.ts$|\/testing\/|fixtures\.ts$|^storage\/files\.ts$/.test(name)) continue;
+    const imports = (await readFile(path.join(main, name), 'utf8')).matchAll(/(?:import \{([^}]*)\} from )?'(?:node:)?fs(?:\/promises)?'/g);
+    const names = [...imports].flatMap(([, list = 'the whole module']) => list.split(',').map((one) => one.trim()));
+    const writers = names.filter((one) => one !== '' && !HARMLESS.test(one));
+    if (writers.length > 0) found[name] = writers.sort();
+  }
+  expect(found, 'use writeDurably or createDurably from storage/files.ts').toEqual(EXCEPTIONS);
+});
