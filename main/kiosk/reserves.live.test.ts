@@ -109,6 +109,23 @@ describe('a reserve', { timeout: 180_000 }, () => {
     await expect.poll(() => status(3), POLL).toMatchObject({ warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
+  it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
+    const backup = path.join(site.folder, 'backup');
+    const place = ['--site', site.siteFile, '--data', site.data(3)];
+    expect((await site.program('backup', ['3', backup, ...place])).stdout).toContain('1 offline sales');
+    await site.end(3);
+    await rm(site.data(3), { recursive: true });
+    await site.program('restore', [backup, '3', '--nothing-since', ...place]);
+    await start(3);
+    await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
+    expect(await buy(3, 2, 'first')).toMatchObject({ sale: sold.sale, tickets: sold.tickets });
+    expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
+    await rm(site.data(1), { recursive: true });
+    await start(1);
+    await typed(3, 'add_kiosk 1');
+    expect((await level(site, [1, 3])).state.events).toMatchObject([{ sold: 3 }]);
+  });
+
   it('admits nobody after `site stolen`, and stays out of sale', async () => {
     await othersGoOn();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });

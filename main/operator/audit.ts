@@ -2,6 +2,8 @@ import type { KeyObject } from 'node:crypto';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { plainMoney } from '../../shared/money';
+import { saidOfNote } from '../../shared/reserveWords';
+import { englishOf } from '../../shared/said';
 import { fromCaller } from '../site/folders';
 import { loadSite } from '../site/load';
 import type { Output } from '../site/program';
@@ -15,7 +17,8 @@ import { openSource, type Source, type SourceEnd } from './source';
 const AUDIT_HELP = `${ownCommand('audit')} <data folder or backup> [another ...] [--site FILE] [--code-file FILE] [--json]
 
   Checks the history of a site entry by entry: each has to follow from the one before by the chain of
-  hashes, and applying the log from the start has to give the same results. Then it adds up all sales.
+  hashes, and applying the log from the start has to give the same results. Then it adds up all sales,
+  including those that this kiosk made offline and has not reported yet.
   It shows the first entry that was changed. It changes nothing, and the kiosk may be running.
 
   Give several to compare them. If somebody rewrote one kiosk's history with new hashes, another kiosk's
@@ -36,6 +39,10 @@ const USAGE_ERROR = 2;
 export interface Audited {
   readonly source: string;
   readonly totals: Totals;
+  /** How many of the sales in the totals were made offline and are not in the log yet. */
+  readonly offline: number;
+  /** What the operator should know about offline sales, one message each. These do not fail the audit. */
+  readonly notes: readonly string[];
   readonly finding: Finding | null;
   /** Everything else that is wrong, one message each. */
   readonly problems: readonly string[];
@@ -140,6 +147,8 @@ class Reader {
   private readonly proof = new Proof();
   private finding: Finding | null = null;
   private signature: Audited['signature'];
+  private offline = 0;
+  private readonly notes: string[] = [];
   private readonly problems: string[] = [];
 
   constructor(
@@ -165,10 +174,10 @@ class Reader {
 
   /** @param furthest the longest history */
   result(furthest: Reader): Audited {
-    const { proof, finding, problems, signature } = this;
+    const { proof, offline, notes, finding, problems, signature } = this;
     const slots = furthest.slots - this.slots;
     const behind = finding !== null || slots === 0 ? null : { source: furthest.name, slots };
-    return { source: this.name, totals: proof.totals, finding, problems, behind, signature };
+    return { source: this.name, totals: proof.totals, offline, notes, finding, problems, behind, signature };
   }
 
   async step(slot: number): Promise<void> {
@@ -184,7 +193,7 @@ class Reader {
     if (finding !== null) {
       this.finding ??= finding;
       this.reading = false;
-      await this.source.entries.return({ kind: 'whole', tail: null });
+      await this.source.entries.return({ kind: 'whole', tail: null, offline: [] });
       return;
     }
     const entry = next.value as { readonly hash: unknown };
@@ -209,6 +218,11 @@ class Reader {
       this.problems.push(end.what);
       return;
     }
+    const { added, notes } = this.proof.addOffline(end.offline);
+    this.offline = added;
+    this.notes.push(...notes.map((note) => englishOf(saidOfNote(note))));
+    for (const kiosk of this.proof.borrowers)
+      if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
     const { totals } = this.proof;
     for (const { id, capacity, sold, remaining } of totals.events)
       if (sold + remaining > capacity) this.problems.push(`${id}: ${sold} sold and ${remaining} left are more than ${capacity}`);
@@ -248,7 +262,7 @@ const SIGNED: Readonly<Record<Audited['signature'], string>> = {
 };
 
 /** The result as text. */
-export function reportText({ source, totals, finding, problems, behind, signature }: Audited): string {
+export function reportText({ source, totals, offline, notes, finding, problems, behind, signature }: Audited): string {
   const lines = [source];
   const proved = finding === null && problems.length === 0;
   lines.push(
@@ -262,12 +276,14 @@ export function reportText({ source, totals, finding, problems, behind, signatur
     lines.push(totals.slots < finding.slot ? '  totals of the slots before it:' : '  totals of the whole history as it is here:');
   }
   if (behind !== null) lines.push(`  ${behind.source} has ${behind.slots} more slots`);
+  for (const note of notes) lines.push(`  note: ${note}`);
   for (const problem of problems) lines.push(`  NOT VERIFIED: ${problem}`);
   for (const { id, capacity, sold, remaining } of totals.events) lines.push(`  ${id}: ${sold} of ${capacity} sold, ${remaining} left`);
   const [taken, back, left] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
     plainMoney(cents, totals.currency),
   );
   lines.push(`  ${totals.sales} sales: ${taken} taken, ${back} refunded for ${totals.returned} tickets, ${left} in all`);
+  if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
   lines.push(proved ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
   return `${lines.join('\n')}\n`;
 }

@@ -1,16 +1,19 @@
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { witnessFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
 import { runSite } from '../site/program';
 import { Store } from '../storage';
+import { Tickets } from '../tickets';
 import { runAudit } from './audit';
 import { runBackup } from './backup';
+import { checkLedger } from './doctor/checks';
 import { runRestore } from './restore';
-import { folderOf, sold, UID } from './testing/sold';
+import { folderOf, sold, soldOffline, UID } from './testing/sold';
 
 const LAST = 60;
 
@@ -132,5 +135,59 @@ describe('a backup', () => {
       error: expect.stringContaining('nothing was restored, because the backup is not verified'),
     });
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
+  });
+});
+
+describe('offline sales', () => {
+  const at = (name: string) => path.join(root, name);
+  const totals = async (source: string) => JSON.parse((await said(runAudit, source, '--site', site, '--json')).out);
+  const restore = (source: string, ...more: string[]) =>
+    said(runRestore, at(source), '1', '--site', site, '--data', at('restored'), ...more);
+  const open = (name: string, rejoin = false) => Store.open({ folder: at(name), witnesses: witnessFolder(), kiosk: 1, uid: UID, rejoin });
+  const ALL = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
+
+  it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reported) => {
+    await soldOffline(at('data'), 30, reported);
+    expect(await backup(at('data'), at('backup'))).toMatchObject({ status: 0 });
+    for (const source of ['data', 'backup']) expect(await totals(at(source))).toMatchObject({ ...ALL, offline: 30 - reported });
+  });
+
+  it.each([
+    ['backup', '--nothing-since'],
+    ['backup', '--sold-up-to=match=35'],
+    ['data', '--nothing-since'],
+  ])('are restored with their prints from %s, %s', async (source, option) => {
+    await soldOffline(at('data'), 30, 2);
+    await backup(at('data'), at('backup'));
+    expect(await restore(source, option)).toMatchObject({ status: 0 });
+    expect(await totals(at('restored'))).toMatchObject({ ...ALL, offline: 0 });
+    const store = await open('restored');
+    await store.close();
+    expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [2], confirmed: [true], receipts: 1 });
+  });
+
+  it('are found in a ledger that was set aside', async () => {
+    const entries = await soldOffline(at('data'), 30, 2);
+    const store = await open('data', true);
+    await store.archive.append(entries);
+    await store.close();
+    expect(await totals(at('data'))).toMatchObject(ALL);
+  });
+
+  it('can not be changed in a backup', async () => {
+    await soldOffline(at('data'), 5, 0);
+    await backup(at('data'), at('backup'));
+    await writeFile(at('backup'), gzipSync(String(gunzipSync(await readFile(at('backup')))).replace('offline-5', 'offline-6')));
+    expect(await totals(at('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
+  });
+
+  it('in a damaged ledger fail the audit, the backup and the doctor', async () => {
+    await soldOffline(at('data'), 5, 0);
+    expect(await checkLedger(at('data'), UID)).toMatchObject({ state: 'good' });
+    await writeFile(at('data/ledger.db'), (await readFile(at('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
+    const damaged = expect.stringContaining('ledger.db is damaged');
+    expect(await totals(at('data'))).toMatchObject({ problems: [damaged] });
+    expect(await backup(at('data'), at('backup'))).toMatchObject({ status: 1, error: damaged });
+    expect(await checkLedger(at('data'), UID)).toMatchObject({ state: 'bad', what: damaged });
   });
 });

@@ -8,6 +8,7 @@ import { ownCommand } from '../site/remedies';
 import { loadTicketKey } from '../site/ticketKeys';
 import { readArchive, SnapshotFolder } from '../storage';
 import { HistoryError, writeExport } from './exportFile';
+import { readOfflineSales } from './offlineSales';
 import { findPlace, kioskOf, type Place } from './place';
 import { readCodeFile, writeCodeFile } from './sealedFile';
 import { ownerOf } from './source';
@@ -18,6 +19,7 @@ ${ownCommand('backup')} --new-code FILE
   Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The
   kiosk can sell meanwhile; later sales are in the next backup. The history is checked first, and the file
   is signed with the site's key. An old file of that name is replaced once the new one is complete.
+  It includes this kiosk's offline sales. Those of another kiosk are included once that one has reported them.
 
   A backup has no keys of the site, but it has all sales, and clerks' PINs as hashes, which can be guessed.
   So encrypt every backup that leaves this machine:
@@ -81,12 +83,22 @@ export async function runBackup(args: readonly string[], output: Output): Promis
   const { siteFile, site, data } = place.value;
   const key = await loadTicketKey(path.dirname(siteFile), kiosk, site.uid);
   const target = fromCaller(file);
+  const offline = await readOfflineSales(data, site.uid);
+  if (!offline.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${offline.sentence}`);
   try {
     const head = { site: site.site, uid: site.uid, kiosk, version: APP_VERSION, at: Date.now() };
-    const written = await writeExport(target, head, wholeHistory(data), key.ok ? key.value.privateKey : null, code?.value ?? null);
+    const written = await writeExport(
+      target,
+      head,
+      wholeHistory(data),
+      key.ok ? key.value.privateKey : null,
+      code?.value ?? null,
+      offline.value,
+    );
     if (!written.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${written.sentence}`);
     const { slots, hash, signature } = written.tail;
     output.out(`wrote ${target}: slots 1 to ${slots}, hash ${hash}${code === null ? '' : ', encrypted'}\n`);
+    if (written.offline > 0) output.out(`it includes ${written.offline} offline sales that are not in the log yet\n`);
     if (code === null)
       output.error(
         `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${ownCommand('backup')} --help\n`,

@@ -6,15 +6,19 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import { kioskIdSchema } from '../../shared/ballot';
+import { type ReserveSale, reserveSaleSchema } from '../../shared/reserves';
 import { writeDurably } from '../storage/files';
 import { Proof } from './proof';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 
 /**
  * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line says whose it is. Then comes
- * one entry per line, as in the archive. The last line has the totals and the site's signature.
+ * one entry per line, as in the archive, and one line for each offline sale that these entries lack.
+ * The last line has the totals and the site's signature.
  */
-const FORMAT = 1;
+const FORMAT = 2;
+/** A backup without offline sales keeps the format that earlier versions read. */
+const FORMAT_WITHOUT_OFFLINE = 1;
 /** The site's key also signs tickets. The context makes sure that neither signature can be used as the other. */
 const CONTEXT = 'quorum-kiosk export 1';
 
@@ -31,6 +35,8 @@ const headSchema = z.strictObject({
 });
 export type ExportHead = z.infer<typeof headSchema>;
 
+const offlineSchema = z.strictObject({ offline: reserveSaleSchema });
+
 const tailSchema = z.strictObject({
   slots: z.int().min(1),
   /** Chained hash of the last slot. */
@@ -42,7 +48,9 @@ const tailSchema = z.strictObject({
 });
 export type ExportTail = z.infer<typeof tailSchema>;
 
-export type ExportEnd = { readonly kind: 'whole'; readonly tail: ExportTail } | { readonly kind: 'broken'; readonly what: string };
+export type ExportEnd =
+  | { readonly kind: 'whole'; readonly tail: ExportTail; readonly offline: readonly ReserveSale[] }
+  | { readonly kind: 'broken'; readonly what: string };
 
 /** A history that is wrong or incomplete, so that no backup is written. */
 export class HistoryError extends Error {}
@@ -54,7 +62,8 @@ function signedText(uid: string, { slots, hash, digest }: Omit<ExportTail, 'sign
 /**
  * Writes a complete backup or none. The entries are verified on the way.
  * @param code encrypts it; null for no encryption
- * @returns what was written, or why not
+ * @param offline the kiosk's offline sales. Only those that the entries lack are written
+ * @returns the last line and the number of offline sales written, or why not
  */
 export async function writeExport(
   file: string,
@@ -62,7 +71,8 @@ export async function writeExport(
   entries: AsyncIterable<AppliedEntry>,
   key: KeyObject | null,
   code: string | null = null,
-): Promise<{ readonly ok: true; readonly tail: ExportTail } | { readonly ok: false; readonly sentence: string }> {
+  offline: readonly ReserveSale[] = [],
+): Promise<{ readonly ok: true; readonly tail: ExportTail; readonly offline: number } | { readonly ok: false; readonly sentence: string }> {
   const digest = createHash('sha256');
   const proof = new Proof();
   let tail: ExportTail | null = null;
@@ -72,7 +82,7 @@ export async function writeExport(
     return text;
   };
   async function* lines(): AsyncGenerator<string> {
-    yield line({ export: 'quorum-kiosk', format: FORMAT, ...head });
+    yield line({ export: 'quorum-kiosk', format: offline.length > 0 ? FORMAT : FORMAT_WITHOUT_OFFLINE, ...head });
     for await (const entry of entries) {
       const finding = proof.take(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
@@ -80,6 +90,7 @@ export async function writeExport(
     }
     const { slots, hash } = proof.totals;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
+    for (const sale of proof.unreported(offline)) yield line({ offline: sale });
     const unsigned = { slots, hash, digest: digest.digest('hex') };
     const signature = key === null ? null : sign(null, signedText(head.uid, unsigned), key).toString('base64');
     tail = { ...unsigned, signature };
@@ -91,7 +102,7 @@ export async function writeExport(
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
     await writeDurably(file, packed);
-    return { ok: true, tail: tail! };
+    return { ok: true, tail: tail!, offline: proof.unreported(offline).length };
   } catch (error) {
     packed.destroy();
     if (error instanceof HistoryError) return { ok: false, sentence: error.message };
@@ -122,13 +133,16 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
   digest.update(`${first.value}\n`);
   async function* entries(): AsyncGenerator<unknown, ExportEnd> {
+    const offline: ReserveSale[] = [];
     // The last line is not an entry, so each line waits until another one follows.
     let held: string | null = null;
     try {
       for await (const line of lines) {
         if (held !== null) {
           digest.update(`${held}\n`);
-          yield parse(held);
+          const sale = held.startsWith('{"offline":') ? offlineSchema.safeParse(parse(held)).data?.offline : undefined;
+          if (sale === undefined) yield parse(held);
+          else offline.push(sale);
         }
         held = line;
       }
@@ -141,7 +155,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
     const tail = tailSchema.safeParse(held === null ? null : parse(held));
     if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
-    return { kind: 'whole', tail: tail.data };
+    return { kind: 'whole', tail: tail.data, offline };
   }
   return { head: head.data, entries: entries() };
 }

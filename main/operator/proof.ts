@@ -5,10 +5,12 @@ import { ballotSchema, type Slot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import { heldIn } from '../../shared/holds';
 import { NO_CURRENCY } from '../../shared/money';
+import type { Note, ReserveSale } from '../../shared/reserves';
 import { entryLine } from '../../shared/text';
 import { valueSchema } from '../../shared/values';
 import { logEntryView } from '../kiosk/logEntryView';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
+import { planImports, unreportedIn } from './offlineSales';
 
 /** The first wrong entry of a history. */
 export interface Finding {
@@ -96,6 +98,27 @@ export class Proof {
     this.next += 1;
     for (const result of computed) this.add(result);
     return null;
+  }
+
+  /** Returns the sales that the verified entries do not have. */
+  unreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
+    return unreportedIn(this.tickets, sales);
+  }
+
+  /**
+   * Adds offline sales to the totals as `restore` would enter them. Call it after the last entry.
+   * @returns how many were added, and what conflicts with the log, such as a number that was sold twice
+   */
+  addOffline(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly Note[] } {
+    const { tickets, sales: before } = this;
+    const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
+    for (const result of results) this.add(result);
+    return { added: this.sales - before, notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])) };
+  }
+
+  /** The kiosks that hold an open reserve, ascending. */
+  get borrowers(): readonly number[] {
+    return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }
 
   get currency(): string {

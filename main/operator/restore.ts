@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { Ballot } from '../../shared/ballot';
-import { commandsOf, type Member, type Recovery } from '../../shared/values';
+import { commandsOf, type Member, type Recovery, type Value } from '../../shared/values';
 import { recoveryAfter } from '../kiosk/salesGuard';
 import { fromCaller, witnessFolder } from '../site/folders';
 import type { Output } from '../site/program';
@@ -9,9 +9,10 @@ import { ownCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import { type Audited, audit, auditedSite, reportText } from './audit';
+import { planImports } from './offlineSales';
 import { findPlace, kioskOf } from './place';
 import { readCodeFile } from './sealedFile';
-import { openSource, ownerOf } from './source';
+import { openSource, ownerOf, type SourceEnd } from './source';
 
 const RESTORE_HELP = `${ownCommand('restore')} <backup> <kiosk_id> (--sold-up-to EVENT=N ... | --nothing-since)
                               [--code-file FILE] [--site FILE] [--data DIR]
@@ -106,12 +107,14 @@ export async function runRestore(args: readonly string[], output: Output): Promi
       data,
       uid: site.uid,
       self: { kiosk: id, name, host, port, priority },
-      entries: again.entries as AsyncIterable<AppliedEntry>,
+      entries: again.entries as Restoration['entries'],
       seen,
     });
     const others = site.kiosks.filter((other) => other.id !== id).map((other) => other.id);
     output.out(
       `restored ${data}: everything that was sold up to slot ${slots - 1}. Generation ${generation} of the site begins with slot ${slots}\n` +
+        (proved!.offline > 0 ? `${proved!.offline} offline sales were entered into the log\n` : '') +
+        proved!.notes.map((note) => `note: ${note}\n`).join('') +
         outOfSale +
         `next: start kiosk ${id}; then each of kiosks ${others.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each\n`,
     );
@@ -139,7 +142,7 @@ interface Restoration {
   readonly uid: string;
   readonly self: Omit<Member, 'incarnation'>;
   /** Already verified. */
-  readonly entries: AsyncIterable<AppliedEntry>;
+  readonly entries: AsyncGenerator<AppliedEntry, SourceEnd>;
   /** The operator's numbers. */
   readonly seen: NonNullable<Recovery['heldBack']>;
 }
@@ -153,7 +156,9 @@ async function write({ data, uid, self, entries, seen }: Restoration): Promise<{
     let round = 0;
     let soldAt: number | null = null;
     let batch: AppliedEntry[] = [];
-    for await (const entry of entries) {
+    let next = await entries.next();
+    for (; !next.done; next = await entries.next()) {
+      const entry = next.value;
       tickets.apply(entry.slot, entry.value);
       round = Math.max(round, entry.ballot.round);
       soldAt = commandsOf(entry.value).at(-1)?.at ?? soldAt;
@@ -162,6 +167,8 @@ async function write({ data, uid, self, entries, seen }: Restoration): Promise<{
       await store.archive.append(batch);
       batch = [];
     }
+    const end = next.value;
+    if (end.kind === 'broken') throw new StorageError('damaged', `${end.what}; remove ${data} and try again`);
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
@@ -178,8 +185,14 @@ async function write({ data, uid, self, entries, seen }: Restoration): Promise<{
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
     const ballot: Ballot = { round: round + 1, priority: self.priority, kiosk: self.kiosk, incarnation };
-    const results = tickets.apply(slot, value);
-    await store.archive.append([...batch, { slot, ballot, value, results, hash: tickets.hash }]);
+    const apply = (chosen: Value) => {
+      const results = tickets.apply(tickets.applied + 1, chosen);
+      batch.push({ slot: tickets.applied, ballot, value: chosen, results, hash: tickets.hash });
+    };
+    apply(value);
+    // Offline sales follow the recovery, because the old generation may have used the next slots for something else.
+    for (const imports of planImports(tickets, end.offline)) apply(imports);
+    await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
     // The journal begins above the snapshot. This kiosk's next ballot must be higher than all before.
     await store.checkpoint([{ t: 'promise', ballot }]);

@@ -1,7 +1,9 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import type { ReserveSale } from '../../shared/reserves';
 import { readArchive, SnapshotFolder } from '../storage';
 import { type ExportHead, type ExportTail, openExport } from './exportFile';
+import { readOfflineSales } from './offlineSales';
 
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
 export interface Source {
@@ -17,8 +19,9 @@ export interface Source {
 }
 
 export type SourceEnd =
-  | { readonly kind: 'whole'; readonly tail: ExportTail | null }
-  /** Entries are missing at the end. */
+  /** `offline` has the sales from reserves. The entries may have some of them too. */
+  | { readonly kind: 'whole'; readonly tail: ExportTail | null; readonly offline: readonly ReserveSale[] }
+  /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
 /** @param code decrypts a backup @returns a message if there is neither a folder nor a backup */
@@ -44,7 +47,7 @@ export async function openSource(given: string, code: string | null = null): Pro
   } catch (error) {
     return (error as Error).message;
   }
-  return { name: given, ...owner, head: null, snapshot, entries: folderEntries(given) };
+  return { name: given, ...owner, head: null, snapshot, entries: folderEntries(given, owner.uid) };
 }
 
 /** The owner of a data folder; null if it is none. */
@@ -57,11 +60,13 @@ export async function ownerOf(data: string): Promise<{ readonly uid: string; rea
   }
 }
 
-async function* folderEntries(data: string): AsyncGenerator<unknown, SourceEnd> {
+async function* folderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {
   const end = yield* readArchive(data);
   switch (end.kind) {
-    case 'end':
-      return { kind: 'whole', tail: null };
+    case 'end': {
+      const offline = await readOfflineSales(data, uid);
+      return offline.ok ? { kind: 'whole', tail: null, offline: offline.value } : { kind: 'broken', what: offline.sentence };
+    }
     case 'gap':
       return {
         kind: 'broken',

@@ -4,7 +4,7 @@ import { FOLDER_MODE, sizeOf, syncFolder, writeDurably } from './files';
 
 /** A file that says why the data beside it must not be used again. */
 export const RETIRED = 'journal.retired';
-const ASIDE = 'aside';
+export const ASIDE = 'aside';
 /** Not data of the site: data set aside earlier, the address for local clients, log files. */
 const STAYS = new Set([ASIDE, 'endpoint', 'logs']);
 

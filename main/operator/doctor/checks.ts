@@ -6,6 +6,7 @@ import type { SiteFile } from '../../../shared/site';
 import { BUNDLE_FILES, type Bundle, bundleFolder, expiryOf, serialOf } from '../../site/load';
 import { renewal } from '../../site/remedies';
 import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';
+import { readOfflineSales } from '../offlineSales';
 import { ownerOf } from '../source';
 
 /** The result of one check. */
@@ -115,6 +116,13 @@ export async function checkData(data: string, uid: string, kiosk: number): Promi
       'give this kiosk a folder of its own, with --data',
     );
   return good('data folder', owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
+}
+
+/** Checks that the offline sales in a data folder can be read. Returns null if there are none. */
+export async function checkLedger(data: string, uid: string): Promise<Check | null> {
+  const sales = await readOfflineSales(data, uid);
+  if (!sales.ok) return bad('ledger', sales.sentence);
+  return sales.value.length === 0 ? null : good('ledger', `it has ${sales.value.length} offline sales, reported or not`);
 }
 
 export async function checkSpace(data: string): Promise<Check> {

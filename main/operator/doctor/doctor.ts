@@ -5,7 +5,7 @@ import { findKiosk, loadBundle, loadSite } from '../../site/load';
 import type { Output } from '../../site/program';
 import { ownCommand, renewal } from '../../site/remedies';
 import { kioskOf } from '../place';
-import { bad, type Check, checkCertificate, checkData, checkRuntime, checkSpace, checkSpeed, good } from './checks';
+import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, statusOf } from './network';
 
@@ -71,6 +71,8 @@ export async function examine(kiosk: number, siteFile: string, givenData: string
   else checks.push(bad('certificate', bundle.sentence, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
   const data = givenData ?? dataFolder(site.value.site, kiosk);
   checks.push(await checkData(data, site.value.uid, kiosk), await checkSpace(data), await checkSpeed(data));
+  const ledger = await checkLedger(data, site.value.uid);
+  if (ledger !== null) checks.push(ledger);
   const status = await statusOf(data);
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));

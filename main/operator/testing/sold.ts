@@ -1,6 +1,8 @@
 import type { AppliedEntry } from '../../../shared/appliedEntry';
+import { RESERVES_VERSION } from '../../../shared/constants';
+import type { ReserveSale } from '../../../shared/reserves';
 import { LOCALITY } from '../../../shared/testing/locality';
-import type { Command, Value } from '../../../shared/values';
+import type { Command, Founding, Value } from '../../../shared/values';
 import { witnessFolder } from '../../site/folders';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';
@@ -10,7 +12,7 @@ import { Tickets } from '../../tickets';
 export const UID = 'uid00000';
 const AT = 1_790_000_000_000;
 
-const FOUNDING: Value = {
+const FOUNDING: Founding = {
   kind: 'founding',
   uid: UID,
   locality: LOCALITY,
@@ -52,11 +54,11 @@ function valueAt(slot: number): Value {
 }
 
 /** The history of slots 1 to `last`, and the state after it. */
-export function sold(last: number): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
+export function sold(last: number, valueOfSlot = valueAt): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
   const tickets = new Tickets();
   const entries: AppliedEntry[] = [];
   for (let slot = 1; slot <= last; slot += 1) {
-    const value = valueAt(slot);
+    const value = valueOfSlot(slot);
     const results = tickets.apply(slot, value);
     entries.push({
       slot,
@@ -75,4 +77,43 @@ export async function folderOf(folder: string, entries: readonly AppliedEntry[],
   await store.archive.append(entries);
   if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
   await store.close();
+}
+
+/**
+ * Writes the data folder of a kiosk that has made `count` offline sales of one ticket from reserve 2.1, and has printed the last one twice.
+ * @returns its history, which has the first `reported` of these sales
+ */
+export async function soldOffline(folder: string, count: number, reported: number): Promise<readonly AppliedEntry[]> {
+  const { incarnation } = FOUNDING.members[0]!;
+  const sales = Array.from(
+    { length: count },
+    (_, index): ReserveSale => ({
+      sale: `2.${1001 + index}`,
+      requestId: `offline-${index + 1}`,
+      kiosk: 1,
+      clerk: 'operator',
+      at: AT,
+      shift: null,
+      secret: index + 1,
+      payment: { kind: 'cash', given: 1200, change: 0, rounding: 0 },
+      remaining: 0,
+      items: [{ event: 'match', category: 'adult', price: 1200, tickets: [index + 1] }],
+      marks: { claims: [0], confirmed: [false], receipts: 0 },
+    }),
+  );
+  const { entries } = sold(2 + reported, (slot) => {
+    if (slot === 1) return { ...FOUNDING, version: RESERVES_VERSION, events: [{ ...FOUNDING.events[0]!, keep: 40 }] };
+    const what =
+      slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
+    return { kind: 'batch', at: AT, commands: [command(slot, { ...what, incarnation })] };
+  });
+  const store = await Store.open({ folder, witnesses: witnessFolder(), kiosk: 1, uid: UID });
+  await store.archive.append(entries);
+  await store.record([
+    { t: 'begun', uid: UID },
+    ...sales.map((sale) => ({ t: 'sale' as const, sale })),
+    { t: 'page', requestId: 'print', sale: sales.at(-1)!.sale, marks: { claims: [2], confirmed: [true], receipts: 1 } },
+  ]);
+  await store.close();
+  return entries;
 }

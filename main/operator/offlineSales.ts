@@ -1,0 +1,56 @@
+import { readdir } from 'node:fs/promises';
+import path from 'node:path';
+import { REPORTED_MAX, type ReserveSale } from '../../shared/reserves';
+import type { Value } from '../../shared/values';
+import { type Loaded, refused } from '../site/load';
+import { ASIDE } from '../storage/aside';
+import { LEDGER, readLedger } from '../storage/ledgerFile';
+import { Ledger, Tickets } from '../tickets';
+
+/**
+ * Reads all offline sales of a site from a data folder, reported or not, with their newest print marks. Ledgers that were set aside count
+ * as far as they are intact. It changes nothing, and the kiosk may be running.
+ * @returns a message if the current ledger is damaged, or if any ledger can't be read
+ */
+export async function readOfflineSales(data: string, uid: string): Promise<Loaded<readonly ReserveSale[]>> {
+  const emptyLog = new Tickets();
+  const sales = new Map<string, ReserveSale>();
+  try {
+    const aside = (await readdir(path.join(data, ASIDE)).catch(nullIfMissing)) ?? [];
+    for (const folder of [...aside.map((name) => path.join(data, ASIDE, name)), data]) {
+      const file = path.join(folder, LEDGER);
+      const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
+      if (tail === 'damaged' && folder === data)
+        return refused(
+          `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, ASIDE)}, where its intact part still counts`,
+        );
+      if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
+      for (const sale of new Ledger(() => emptyLog, records).unreported()) sales.set(`${sale.sale} ${sale.secret}`, sale);
+    }
+  } catch (error) {
+    return refused(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
+  }
+  return { ok: true, value: [...sales.values()] };
+}
+
+/** Returns the sales that a log does not have. */
+export function unreportedIn(tickets: Tickets, sales: readonly ReserveSale[]): readonly ReserveSale[] {
+  return sales.filter((sale) => tickets.sales.reported(sale) === null);
+}
+
+/** Returns the values for the next slots of a log that import those of the sales that it does not have. */
+export function planImports(tickets: Tickets, sales: readonly ReserveSale[]): readonly Value[] {
+  const { applied: issued, now: at } = tickets;
+  const commands = unreportedIn(tickets, sales).map(
+    (sale, index) =>
+      ({ op: 'import', requestId: `restore-${issued}:${index + 1}`, kiosk: sale.kiosk, clerk: 'operator', issued, at, sale }) as const,
+  );
+  const values: Value[] = [];
+  while (commands.length > 0) values.push({ kind: 'batch', at, commands: commands.splice(0, REPORTED_MAX) });
+  return values;
+}
+
+function nullIfMissing(error: NodeJS.ErrnoException): null {
+  if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;
+  return null;
+}
