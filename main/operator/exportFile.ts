@@ -8,6 +8,7 @@ import type { AppliedEntry } from '../../shared/appliedEntry';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/reserves';
 import { writeDurably } from '../storage/files';
+import { ignoreFileInGit } from '../storage/gitignore';
 import { Proof } from './proof';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 
@@ -101,6 +102,7 @@ export async function writeExport(
   // An error of any stage reaches the reader of the last one.
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
+    await ignoreFileInGit(file);
     await writeDurably(file, packed);
     return { ok: true, tail: tail!, offline: proof.unreported(offline).length };
   } catch (error) {

@@ -6,7 +6,8 @@ import { z } from 'zod';
 import { type Loaded, refused } from '../site/load';
 import { ownCommand } from '../site/remedies';
 import { CIPHER, COST, COST_MAX, isLongCode, keyOf, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
-import { createDurably } from '../storage/files';
+import { createDurably, sizeOf } from '../storage/files';
+import { ignoreFileInGit } from '../storage/gitignore';
 
 /**
  * A file that is encrypted with a code. The first line says how. Then come pieces, each with a nonce made of its position and of whether
@@ -148,6 +149,7 @@ export async function readCodeFile(file: string, sealing: boolean): Promise<Load
 /** Writes a new code to a new file that only its owner can read. @returns null, or why not */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
+    if ((await sizeOf(file)) === null) await ignoreFileInGit(file);
     await createDurably(file, `${newCode()}\n`);
     return null;
   } catch (error) {

@@ -3,16 +3,14 @@ import { readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/site';
-import { makeFolder, writeDurably } from '../storage/files';
+import { writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
+import { makeSiteFolder, writeKey } from './files';
 import { kiosksInUse, recordIssued } from './issued';
 import { authorityFolder, BUNDLE_FILES, bundleFolder, type Loaded, loadSite, refused, serialOf, siteFileIn } from './load';
 import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey } from './ticketKeys';
 
 const UID_BYTES = 12;
-/** Only the owner can read keys. */
-const KEY_MODE = 0o600;
-const PRIVATE_FOLDER_MODE = 0o700;
 const FILE_MODE = 0o644;
 
 /** The authority's files in its folder. */
@@ -51,7 +49,7 @@ export async function createSite(options: CreateOptions): Promise<Loaded<{ reado
   if (!(await exists(unfinished)) && ((await exists(authorityFolder(folder))) || (await exists(path.join(folder, 'certificates'))))) {
     return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
   }
-  await makeFolder(folder);
+  await makeSiteFolder(folder);
   await writeDurably(unfinished, '');
   const authority = await createAuthority(options.site, draft.uid);
   await writeAuthority(folder, authority);
@@ -186,8 +184,7 @@ export async function writeAuthority(folder: string, authority: KeyAndCertificat
 }
 
 async function writePair(target: string, names: { readonly key: string; readonly cert: string }, pair: KeyAndCertificate): Promise<void> {
-  await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await writeDurably(path.join(target, names.key), pair.key, KEY_MODE);
+  await writeKey(path.join(target, names.key), pair.key);
   await writeDurably(path.join(target, names.cert), pair.cert, FILE_MODE);
 }
 

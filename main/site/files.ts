@@ -1,4 +1,7 @@
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { FOLDER_MODE, makeFolder, UNFINISHED, writeDurably } from '../storage/files';
+import { ignoreInGit } from '../storage/gitignore';
 
 /** The text of a file; null if it does not exist. */
 export async function readIfThere(file: string): Promise<string | null> {
@@ -6,4 +9,21 @@ export async function readIfThere(file: string): Promise<string | null> {
     if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return null;
     throw error;
   });
+}
+
+/** Makes the folder of a site. If it is new or empty, git also ignores the site's public files in it. @throws the system's error */
+export async function makeSiteFolder(folder: string, mode?: number): Promise<void> {
+  await makeFolder(folder, mode);
+  if ((await readdir(folder)).length === 0) await ignoreInGit(folder, ['site.json', 'tickets.pub', 'tickets.old.pub']);
+}
+
+/**
+ * Writes a private key into a bundle or the authority's folder. Only the owner can read it, and the folder ignores itself in git.
+ * @throws the system's error
+ */
+export async function writeKey(file: string, pem: string): Promise<void> {
+  const folder = path.dirname(file);
+  await makeFolder(folder, FOLDER_MODE);
+  await ignoreInGit(folder, ['*.key', '*.crt', 'issued.txt', `*${UNFINISHED}`]);
+  await writeDurably(file, pem);
 }

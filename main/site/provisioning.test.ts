@@ -139,7 +139,12 @@ describe('npm run site -- provision', () => {
     const target = path.join(folder, 'sticks');
     const { status, out } = await run('provision', site, '--to', target);
     expect(status).toBe(0);
-    expect((await readdir(target)).sort()).toEqual(['stadium-kiosk-1.provision', 'stadium-kiosk-2.provision', 'stadium-kiosk-3.provision']);
+    expect((await readdir(target)).sort()).toEqual([
+      '.gitignore',
+      'stadium-kiosk-1.provision',
+      'stadium-kiosk-2.provision',
+      'stadium-kiosk-3.provision',
+    ]);
     for (const id of [1, 2, 3]) {
       const line = new RegExp(`^kiosk ${id} .* code (\\S+)$`, 'm').exec(out);
       const file = path.join(target, `stadium-kiosk-${id}.provision`);
@@ -153,7 +158,7 @@ describe('npm run site -- provision', () => {
   it('makes one file, and explains refusals', async () => {
     const target = path.join(folder, 'one');
     expect((await run('provision', site, '--kiosk', '3', '--to', target)).status).toBe(0);
-    expect(await readdir(target)).toEqual(['stadium-kiosk-3.provision']);
+    expect((await readdir(target)).sort()).toEqual(['.gitignore', 'stadium-kiosk-3.provision']);
     expect(await run('provision', site, '--kiosk', '9')).toMatchObject({ status: 1, error: expect.stringContaining('kiosk 9 is not in') });
     expect(await run('provision', path.join(folder, 'none'))).toMatchObject({ status: 1 });
     await writeFile(path.join(folder, 'file'), '');

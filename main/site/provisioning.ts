@@ -6,7 +6,8 @@ import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { said } from '../../shared/said';
 import { siteIdSchema, siteSchema } from '../../shared/site';
 import { makeFolder, writeDurably } from '../storage/files';
-import { readIfThere } from './files';
+import { ignoreInGit } from '../storage/gitignore';
+import { makeSiteFolder, readIfThere, writeKey } from './files';
 import { isShutOut, kiosksInUse } from './issued';
 import { BUNDLE_FILES, bundleFolder, checkBundle, type Loaded, loadBundle, loadSite, refused, siteFileIn } from './load';
 import { ownCommand } from './remedies';
@@ -22,7 +23,6 @@ const FORMAT = 'quorum-kiosk-provisioning';
 export const PROVISIONING_EXTENSION = '.provision';
 
 const IV_BYTES = 12;
-const KEY_MODE = 0o600;
 const FILE_MODE = 0o644;
 const PRIVATE_FOLDER_MODE = 0o700;
 
@@ -136,12 +136,13 @@ export async function writeProvisioning(
   if (!site.ok) return site;
   const written: WrittenProvisioning[] = [];
   await makeFolder(target, PRIVATE_FOLDER_MODE);
+  await ignoreInGit(target, [`*${PROVISIONING_EXTENSION}*`]);
   for (const kiosk of only === null ? await kiosksInUse(siteFolder, site.value) : [only]) {
     const contents = await gatherProvisioning(siteFolder, kiosk);
     if (!contents.ok) return contents;
     const code = newCode();
     const file = path.join(target, `${site.value.site}-kiosk-${kiosk}${PROVISIONING_EXTENSION}`);
-    await writeDurably(file, await sealProvisioning(contents.value, code), KEY_MODE);
+    await writeDurably(file, await sealProvisioning(contents.value, code));
     const name = site.value.kiosks.find(({ id }) => id === kiosk)?.name ?? '';
     written.push({ kiosk, name, file, code });
   }
@@ -206,12 +207,11 @@ export async function installProvisioning(
     if (there.ok && there.value.uid !== site.uid) return refused(said('site_in_the_way', site.site, folder, there.value.uid));
   }
   const target = bundleFolder(folder, kiosk);
-  await makeFolder(folder, PRIVATE_FOLDER_MODE);
-  await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await writeDurably(path.join(target, BUNDLE_FILES.key), bundle.key, KEY_MODE);
+  await makeSiteFolder(folder, PRIVATE_FOLDER_MODE);
+  await writeKey(path.join(target, BUNDLE_FILES.key), bundle.key);
   await writeDurably(path.join(target, BUNDLE_FILES.cert), bundle.cert, FILE_MODE);
   await writeDurably(path.join(target, BUNDLE_FILES.ca), bundle.ca, FILE_MODE);
-  if (ticketKey !== null) await writeDurably(path.join(target, TICKET_KEY_FILE), ticketKey, KEY_MODE);
+  if (ticketKey !== null) await writeKey(path.join(target, TICKET_KEY_FILE), ticketKey);
   if (ticketPublicKey !== null) await writeDurably(ticketPublicFile(folder), ticketPublicKey, FILE_MODE);
   // Write this file last: if it exists, everything is there.
   await writeDurably(file, `${JSON.stringify(site, null, 2)}\n`, FILE_MODE);

@@ -67,8 +67,9 @@ describe('create', () => {
       [1, 2, 3, 4, 5].map((id) => [id, `Kiosk ${id}`, '127.0.0.1', 7400 + id]),
     );
     expect(site.events).toEqual([{ id: 'demo', name: 'demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1200 }] }]);
-    expect((await readdir(folder)).sort()).toEqual(['authority', 'certificates', 'site.json', 'tickets.pub']);
+    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'authority', 'certificates', 'site.json', 'tickets.pub']);
     expect((await readdir(path.join(folder, 'certificates', 'kiosk-2'))).sort()).toEqual([
+      '.gitignore',
       'ca.crt',
       'kiosk.crt',
       'kiosk.key',
@@ -176,7 +177,7 @@ describe('create', () => {
     await writeFile(path.join(folder, '.unfinished'), '');
     expect(await run('create', folder, '--site', 'arena', '--kiosks', '3')).toMatchObject({ status: 0 });
     expect(await run('check', folder)).toMatchObject({ status: 0 });
-    expect((await readdir(folder)).sort()).toEqual(['authority', 'certificates', 'site.json', 'tickets.pub']);
+    expect((await readdir(folder)).sort()).toEqual(['.gitignore', 'authority', 'certificates', 'site.json', 'tickets.pub']);
   });
 
   it("explains why it can't write", async () => {

@@ -5,7 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import { type Said, said } from '../../shared/said';
 import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
-import { readIfThere } from './files';
+import { readIfThere, writeKey } from './files';
 import { bundleFolder, type Loaded, refused } from './load';
 import { filesAnew, ownCommand } from './remedies';
 
@@ -18,8 +18,6 @@ export const TICKET_KEY_FILE = 'tickets.key';
 const TICKET_PUBLIC_FILE = 'tickets.pub';
 /** Dropped public keys. Their tickets are invalid, but old backups are still checked with them. */
 const DROPPED_FILE = 'tickets.old.pub';
-/** Only the owner can read it. */
-const KEY_MODE = 0o600;
 const FILE_MODE = 0o644;
 const KIND = 'ed25519';
 const PUBLIC_KEYS = /-----BEGIN PUBLIC KEY-----[^-]*-----END PUBLIC KEY-----/g;
@@ -85,13 +83,13 @@ function publicText(key: KeyObject): string {
 }
 
 async function spread(key: string, authority: string, bundles: readonly string[]): Promise<void> {
-  for (const folder of [authority, ...bundles]) await writeDurably(path.join(folder, TICKET_KEY_FILE), key, KEY_MODE);
+  for (const folder of [authority, ...bundles]) await writeKey(path.join(folder, TICKET_KEY_FILE), key);
 }
 
 /** Copies the site's key into a new bundle. A site that is being created has none yet. */
 export async function copyTicketKey(authority: string, bundle: string): Promise<void> {
   const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
-  if (key !== null) await writeDurably(path.join(bundle, TICKET_KEY_FILE), key, KEY_MODE);
+  if (key !== null) await writeKey(path.join(bundle, TICKET_KEY_FILE), key);
 }
 
 /** Reads a kiosk's signing key and the valid public keys. Without a key it sells but does not print. */

@@ -1,12 +1,13 @@
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { FOLDER_MODE, sizeOf, syncFolder, writeDurably } from './files';
+import { GITIGNORE } from './gitignore';
 
 /** A file that says why the data beside it must not be used again. */
 export const RETIRED = 'journal.retired';
 export const ASIDE = 'aside';
 /** Not data of the site: data set aside earlier, the address for local clients, log files. */
-const STAYS = new Set([ASIDE, 'endpoint', 'logs']);
+const STAYS = new Set([ASIDE, GITIGNORE, 'endpoint', 'logs']);
 
 /** Durably marks the data in the folder as not to be used again. */
 export async function retire(folder: string, reason: string): Promise<void> {

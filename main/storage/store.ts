@@ -13,6 +13,7 @@ import { Archive } from './archive';
 import { RETIRED, retire, retirement, setAside } from './aside';
 import { ioError, StorageError } from './errors';
 import { FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
+import { ignoreFolderInGit } from './gitignore';
 import {
   type Head,
   JOURNAL_VERSION,
@@ -36,6 +37,9 @@ import { hadSales, noteSales, Witness, type Witnessed } from './witness';
 const SEGMENT_RECORDS = 5_000;
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 const MARKER = 'journal.exists';
+/** What a kiosk keeps in its data folder. */
+const CONTENTS =
+  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.json'.split(' ');
 const INCARNATION_BYTES = 8;
 /** Size of the pages in which the history is read. */
 const APPLIED_BYTES = 512 * 1024;
@@ -252,6 +256,7 @@ export class Store {
       await syncFolder(path.dirname(folder));
       if (process.platform !== 'win32') await chmod(folder, FOLDER_MODE);
       lock = await lockFolder(folder);
+      await ignoreFolderInGit(folder, CONTENTS);
       return await openLocked(options, lock);
     } catch (error) {
       await lock?.release();

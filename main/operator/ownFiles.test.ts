@@ -1,0 +1,74 @@
+import { execFileSync } from 'node:child_process';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { witnessFolder } from '../site/folders';
+import { runSite } from '../site/program';
+import { gatherProvisioning, installProvisioning } from '../site/provisioning';
+import { Store } from '../storage';
+import { runBackup } from './backup';
+import { runRestore } from './restore';
+import { folderOf, sold, UID } from './testing/sold';
+
+/** What the operator's programs do to the folders that they are pointed at. */
+
+let root: string;
+const at = (name: string) => path.join(root, name);
+const run = (program: typeof runSite, ...args: string[]) => program(args, { out() {}, error() {} });
+const create = (folder: string) => run(runSite, 'create', at(folder), '--site', 'one', '--kiosks', '2');
+const place = (data: string) => ['--site', at('site/site.json'), '--data', at(data)];
+const backup = (file: string) => run(runBackup, '1', at(file), ...place('data'));
+const restore = (folder: string) => run(runRestore, at('data'), '1', '--nothing-since', ...place(folder));
+
+async function put(name: string, text = 'mine'): Promise<void> {
+  await mkdir(path.dirname(at(name)), { recursive: true });
+  await writeFile(at(name), text);
+}
+
+async function sell(): Promise<void> {
+  await put('site/site.json', JSON.stringify({ ...JSON.parse(await readFile(at('site/site.json'), 'utf8')), uid: UID }));
+  await folderOf(at('data'), sold(5).entries);
+}
+
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-own-files-'));
+  await create('site');
+});
+afterEach(() => rm(root, { recursive: true, force: true }));
+
+describe('git add .', () => {
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+  const added = () => {
+    git('add', '.');
+    return git('ls-files').split('\n').filter(Boolean);
+  };
+  beforeEach(() => void git('init'));
+
+  it('takes nothing of a site, its provisioning files, an installed kiosk or a copied bundle', async () => {
+    for (const to of [[], ['--to', at('stick')]]) expect(await run(runSite, 'provision', at('site'), '--kiosk', '1', ...to)).toBe(0);
+    for (const command of ['rotate', 'drop-old-keys']) expect(await run(runSite, command, at('site'))).toBe(0);
+    const gathered = await gatherProvisioning(at('site'), 1);
+    expect(gathered.ok && (await installProvisioning(gathered.value, at('installed')))).toMatchObject({ ok: true });
+    await cp(at('site/certificates/kiosk-2'), at('bundle'), { recursive: true });
+    await Promise.all([put('site/notes'), put('stick/notes')]);
+    expect(added()).toEqual(['site/notes', 'stick/notes']);
+  });
+
+  it('takes nothing of a data folder, a backup, its code or a restored folder', async () => {
+    await sell();
+    expect([await backup('#1 [a].backup'), await run(runBackup, '--new-code', at('code')), await restore('restored')]).toEqual([0, 0, 0]);
+    await (await Store.open({ folder: at('data'), witnesses: witnessFolder(), kiosk: 1, uid: UID, rejoin: true })).close();
+    await Promise.all([put('data/anything'), put('#1 a.backup'), put('src/code')]);
+    expect(added()).toEqual(['#1 a.backup', 'src/code']);
+  });
+
+  it("still takes the user's files from a shared folder, and keeps the user's rules", async () => {
+    await Promise.all([put('.gitignore', '*.tmp'), put('a.tmp'), put('notes'), put('data/notes')]);
+    expect(await create('.')).toBe(0);
+    await sell();
+    expect([await backup('backup'), await backup('backup')]).toEqual([0, 0]);
+    expect(added()).toEqual(['.gitignore', 'data/notes', 'notes', 'site.json', 'tickets.pub']);
+    expect(await readFile(at('.gitignore'), 'utf8')).toBe('*.tmp\n/backup\n/backup.new\n');
+  });
+});

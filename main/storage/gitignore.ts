@@ -1,0 +1,43 @@
+import { readdir, readFile, stat } from 'node:fs/promises';
+import path from 'node:path';
+import { sizeOf, UNFINISHED, writeDurably } from './files';
+
+/** Keeps keys and sales out of `git add .`. Call these functions before the secret is written. All throw the system's errors. */
+
+export const GITIGNORE = '.gitignore';
+
+/**
+ * Adds the rules that are missing to the `.gitignore` of a folder. Existing rules stay, and a new file also ignores itself.
+ * @param patterns names directly in the folder, in git's syntax
+ */
+export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
+  const file = path.join(folder, GITIGNORE);
+  const isNew = (await sizeOf(file)) === null;
+  const before = isNew ? Buffer.from(`/${GITIGNORE}\n`) : await readFile(file);
+  const rules = String(before).split(/\r?\n/);
+  const missing = patterns.map((pattern) => `/${pattern}`).filter((rule) => !rules.includes(rule));
+  if (missing.length === 0 || rules.includes('/*')) return;
+  const added = `${rules.at(-1) === '' ? '' : '\n'}${missing.join('\n')}\n`;
+  await writeDurably(file, Buffer.concat([before, Buffer.from(added)]), isNew ? undefined : (await stat(file)).mode & 0o777);
+}
+
+/**
+ * Ignores a whole folder if it holds only the program's own files. Otherwise it ignores just those.
+ * @param own their names; a `*` at the end stands for any rest
+ */
+export async function ignoreFolderInGit(folder: string, own: readonly string[]): Promise<void> {
+  const isOwn = (name: string) =>
+    [...own, `${GITIGNORE}*`].some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : name === one));
+  await ignoreInGit(folder, (await readdir(folder)).every(isOwn) ? ['*'] : own);
+}
+
+/** Ignores one file in a folder of the user's. Outside a repository, such as on a USB stick, it leaves the folder alone. */
+export async function ignoreFileInGit(file: string): Promise<void> {
+  const name = path.basename(file).replace(/[\\*?[ ]/g, '\\$&');
+  if (await isInRepository(path.resolve(file, '..'))) await ignoreInGit(path.dirname(file), [name, `${name}${UNFINISHED}`]);
+}
+
+async function isInRepository(folder: string): Promise<boolean> {
+  if ((await sizeOf(path.join(folder, '.git'))) !== null) return true;
+  return folder !== path.dirname(folder) && isInRepository(path.dirname(folder));
+}
