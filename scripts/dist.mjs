@@ -1,9 +1,9 @@
-import { chmodSync, copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { makePapers } from './dist/papers.mjs';
+import { prepareSite } from './dist/site.mjs';
 import { chooseTargets, obstacle } from './dist/targets.mjs';
-import { run } from './setup/command.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { giveUp, SetupError, say, step } from './setup/report.mjs';
 import { isFallback, runtimeVersion } from './setup/runtime.mjs';
@@ -36,32 +36,6 @@ function readArguments(args) {
     else wanted.push(word);
   }
   return { wanted, site };
-}
-
-/**
- * The files for one site: its public files go into the packages, and the provisioning files next to them.
- * @param {string} folder of the site
- */
-async function prepareSite(folder) {
-  const file = path.join(folder, 'site.json');
-  if (!existsSync(file))
-    throw new SetupError(`there is no site.json in ${folder}; make a site with npm run site -- create ${folder} --site ID`);
-  const { site } = JSON.parse(readFileSync(file, 'utf8'));
-  const output = path.join(RELEASE, site);
-  const provisioning = path.join(output, 'provisioning');
-  rmSync(provisioning, { recursive: true, force: true });
-  mkdirSync(provisioning, { recursive: true, mode: 0o700 });
-  const said = await run(process.execPath, [path.join(ROOT, 'out', 'main', 'site.js'), 'provision', folder, '--to', provisioning]);
-  const codes = path.join(output, 'codes.txt');
-  rmSync(codes, { force: true });
-  writeFileSync(codes, said, { mode: 0o600 });
-  const shown = path.join(MADE, 'site');
-  rmSync(shown, { recursive: true, force: true });
-  mkdirSync(shown, { recursive: true });
-  // By name, so that nothing else from that folder gets into a package.
-  for (const name of ['site.json', 'tickets.pub'])
-    if (existsSync(path.join(folder, name))) copyFileSync(path.join(folder, name), path.join(shown, name));
-  return { output, shown, provisioning, codes };
 }
 
 /** The packages that can be made. An impossible one is an error if it was requested by name; else it is left out with a reason. */
@@ -99,7 +73,7 @@ async function main() {
   const version = isFallback() ? `${plain}-fallback` : plain;
   if (isFallback()) say(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
   await step('icons and papers', () => makePapers(MADE, version));
-  const own = site === null ? null : await step("the site's own files", () => prepareSite(site));
+  const own = site === null ? null : await step("the site's own files", () => prepareSite(site, RELEASE));
   await build({
     projectDir: ROOT,
     targets: Platform.current().createTarget(targets),
@@ -114,6 +88,7 @@ async function main() {
   });
   say(`The packages are in ${own?.output ?? RELEASE}.`);
   if (own !== null) {
+    own.publish();
     say(`Each kiosk's own file is in ${own.provisioning}; bring it on a USB stick and open it at the first start.`);
     say(`The codes that open them are in ${own.codes}: send those separately.`);
   }

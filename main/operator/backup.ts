@@ -7,7 +7,7 @@ import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';
 import { loadTicketKey } from '../site/ticketKeys';
 import { readArchive, SnapshotFolder } from '../storage';
-import { HistoryError, writeExport } from './exportFile';
+import { HistoryError, mayReplace, writeExport } from './exportFile';
 import { readOfflineSales } from './offlineSales';
 import { findPlace, kioskOf, type Place } from './place';
 import { readCodeFile, writeCodeFile } from './sealedFile';
@@ -18,7 +18,7 @@ ${ownCommand('backup')} --new-code FILE
 
   Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The
   kiosk can sell meanwhile; later sales are in the next backup. The history is checked first, and the file
-  is signed with the site's key. An old file of that name is replaced once the new one is complete.
+  is signed with the site's key. An old backup of that name is replaced once the new one is complete.
   It includes this kiosk's offline sales. Those of another kiosk are included once that one has reported them.
 
   A backup has no keys of the site, but it has all sales, and clerks' PINs as hashes, which can be guessed.
@@ -86,6 +86,7 @@ export async function runBackup(args: readonly string[], output: Output): Promis
   const offline = await readOfflineSales(data, site.uid);
   if (!offline.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${offline.sentence}`);
   try {
+    if (!(await mayReplace(target))) return fail(NOT_WRITTEN, `${target} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid: site.uid, kiosk, version: APP_VERSION, at: Date.now() };
     const written = await writeExport(
       target,

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/reserves';
-import { writeDurably } from '../storage/files';
+import { sizeOf, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { Proof } from './proof';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
@@ -110,6 +110,15 @@ export async function writeExport(
     if (error instanceof HistoryError) return { ok: false, sentence: error.message };
     throw error;
   }
+}
+
+/** Reports whether a backup may take a file's place: the file is missing, empty, or begins like a backup. @throws the system's error */
+export async function mayReplace(file: string): Promise<boolean> {
+  if (!(await sizeOf(file)) || (await isSealed(file))) return true;
+  const lines = linesOf(createReadStream(file));
+  const first = await lines.next().catch(() => null);
+  await lines.return(undefined);
+  return first?.done === false && headSchema.safeParse(parse(first.value)).success;
 }
 
 /** An open backup: its first line, then its entries, then how it ended. */

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -70,5 +70,31 @@ describe('git add .', () => {
     expect([await backup('backup'), await backup('backup')]).toEqual([0, 0]);
     expect(added()).toEqual(['.gitignore', 'data/notes', 'notes', 'site.json', 'tickets.pub']);
     expect(await readFile(at('.gitignore'), 'utf8')).toBe('*.tmp\n/backup\n/backup.new\n');
+  });
+});
+
+describe('a program refuses, and changes no file', () => {
+  async function contents(): Promise<Record<string, string>> {
+    const entries = await readdir(root, { recursive: true, withFileTypes: true });
+    const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
+    return Object.fromEntries(await Promise.all(files.map(async (file) => [file, await readFile(file, 'latin1')])));
+  }
+  const site = (command: string) => () => run(runSite, command, at('site'));
+  const fromOtherSite = (name: string) => () =>
+    create('other').then(() => cp(at(`other/${name}`), at(`site/${name}`), { recursive: true }));
+
+  it.each<[string, () => Promise<unknown>, () => Promise<number>]>([
+    ['provision, if the last bundle is broken', () => put('site/certificates/kiosk-2/ca.crt'), site('provision')],
+    ["renew, with another site's authority", fromOtherSite('authority'), site('renew')],
+    ["renew, with another authority's key", fromOtherSite('authority/ca.key'), site('renew')],
+    ["drop-old-keys, with another site's signing key", fromOtherSite('authority/tickets.key'), site('drop-old-keys')],
+    ["create, over another site's public keys", () => put('gate/tickets.pub'), () => create('gate')],
+    ["backup, over the authority's key", sell, () => backup('site/authority/ca.key')],
+    ['restore, into a folder with other files', () => sell().then(() => put('mine/snapshot/photo')), () => restore('mine')],
+  ])('%s', async (_, prepare, attempt) => {
+    await prepare();
+    const before = await contents();
+    expect(await attempt()).toBe(1);
+    expect(await contents()).toEqual(before);
   });
 });

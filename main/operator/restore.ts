@@ -1,3 +1,4 @@
+import { readdir } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { Ballot } from '../../shared/ballot';
@@ -12,7 +13,7 @@ import { type Audited, audit, auditedSite, reportText } from './audit';
 import { planImports } from './offlineSales';
 import { findPlace, kioskOf } from './place';
 import { readCodeFile } from './sealedFile';
-import { openSource, ownerOf, type SourceEnd } from './source';
+import { openSource, type SourceEnd } from './source';
 
 const RESTORE_HELP = `${ownCommand('restore')} <backup> <kiosk_id> (--sold-up-to EVENT=N ... | --nothing-since)
                               [--code-file FILE] [--site FILE] [--data DIR]
@@ -39,6 +40,8 @@ const RESTORE_HELP = `${ownCommand('restore')} <backup> <kiosk_id> (--sold-up-to
 const RESTORED = 0;
 const NOT_RESTORED = 1;
 const USAGE_ERROR = 2;
+/** What a new disk, or a kiosk that failed to start, may have left in an unused folder. */
+const NOT_DATA = ['lost+found', '.DS_Store', '.gitignore', 'logs', 'window'];
 const BATCH = 1_000;
 
 /** Runs `npm run restore -- ...`. @returns the exit status */
@@ -82,7 +85,7 @@ export async function runRestore(args: readonly string[], output: Output): Promi
   const place = await findPlace(kiosk, values);
   if (!place.ok) return fail(NOT_RESTORED, place.sentence);
   const { siteFile, site, spec, data } = place.value;
-  if ((await ownerOf(data)) !== null)
+  if ((await readdir(data).catch(() => [])).some((name) => !NOT_DATA.includes(name)))
     return fail(
       NOT_RESTORED,
       `${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`,

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { saleIdSchema } from '../../shared/commands/fields';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/printing';
 import { ENGLISH, type SaidCode, told } from '../../shared/said';
+import { nameIdSchema } from '../../shared/site';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */
@@ -23,7 +24,7 @@ const jobSchema = z.object({
   kind: z.enum(['tickets', 'receipt']),
   sale: saleIdSchema,
   clerk: z.string().min(1).max(64),
-  tickets: z.array(z.object({ event: z.string(), number: z.int().min(1), copy: z.int().min(0).nullable() })),
+  tickets: z.array(z.object({ event: nameIdSchema, number: z.int().min(1), copy: z.int().min(0).nullable() })),
   copy: z.int().min(0).nullable().default(null),
   printer: z.string().nullable(),
   paper: z.enum(PAPERS),

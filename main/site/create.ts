@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import { readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
@@ -7,8 +7,8 @@ import { writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
 import { makeSiteFolder, writeKey } from './files';
 import { kiosksInUse, recordIssued } from './issued';
-import { authorityFolder, BUNDLE_FILES, bundleFolder, type Loaded, loadSite, refused, serialOf, siteFileIn } from './load';
-import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey } from './ticketKeys';
+import { authorityFolder, BUNDLE_FILES, bundleFolder, type Loaded, loadSite, refused, serialOf, siteFileIn, subjectPart } from './load';
+import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticketPublicFile } from './ticketKeys';
 
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
@@ -46,7 +46,8 @@ export async function createSite(options: CreateOptions): Promise<Loaded<{ reado
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
   // Left by an interrupted creation, which can start over.
   const unfinished = path.join(folder, '.unfinished');
-  if (!(await exists(unfinished)) && ((await exists(authorityFolder(folder))) || (await exists(path.join(folder, 'certificates'))))) {
+  const remains = [authorityFolder(folder), path.join(folder, 'certificates'), ticketPublicFile(folder)];
+  if (!(await exists(unfinished)) && (await Promise.all(remains.map(exists))).includes(true)) {
     return refused(`${folder} holds certificates of a site whose site.json is gone; bring that file back, or choose another folder`);
   }
   await makeSiteFolder(folder);
@@ -65,7 +66,7 @@ export async function createSite(options: CreateOptions): Promise<Loaded<{ reado
 export async function changeTicketKeys(folder: string, drop: boolean): Promise<Loaded<number>> {
   const loaded = await loadSite(siteFileIn(folder));
   if (!loaded.ok) return loaded;
-  const authority = await readAuthority(folder);
+  const authority = await readAuthority(folder, loaded.value);
   if (!authority.ok) return authority;
   return (drop ? dropOldTicketKeys : rotateTicketKey)(folder, authorityFolder(folder), await bundlesIn(folder, loaded.value));
 }
@@ -96,7 +97,7 @@ export async function addKiosk(options: AddOptions): Promise<Loaded<KioskSpec>> 
   const loaded = await loadSite(file);
   if (!loaded.ok) return loaded;
   const site = loaded.value;
-  const authority = await readAuthority(folder);
+  const authority = await readAuthority(folder, loaded.value);
   if (!authority.ok) return authority;
   const known = site.kiosks.find(({ id }) => id === kiosk);
   if (known !== undefined) {
@@ -148,13 +149,17 @@ function freeAddress(site: SiteFile, options: AddOptions): Loaded<{ host: string
   return { ok: true, value: { host, port: options.port ?? (ports.length === 0 ? BASE_PORT : Math.max(...ports) + 1) } };
 }
 
-export async function readAuthority(folder: string): Promise<Loaded<KeyAndCertificate>> {
+/** Reads the authority, and checks that it is this site's. Another one would replace good bundles with useless ones. */
+export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Loaded<KeyAndCertificate>> {
   const target = authorityFolder(folder);
   try {
     const [key, cert] = await Promise.all([
       readFile(path.join(target, AUTHORITY_FILES.key), 'utf8'),
       readFile(path.join(target, AUTHORITY_FILES.cert), 'utf8'),
     ]);
+    const certificate = new X509Certificate(cert);
+    if (subjectPart(certificate, 'OU') !== uid || !certificate.checkPrivateKey(createPrivateKey(key)))
+      return refused(`the authority in ${target} is not this site's; restore it from your copy of the site's folder`);
     return { ok: true, value: { key, cert } };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

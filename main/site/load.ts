@@ -144,7 +144,8 @@ function readCertificate(pem: string): X509Certificate | null {
 }
 
 /** A part of a certificate's subject. Node gives it as lines like CN=kiosk-2. */
-function subjectPart(certificate: X509Certificate, part: 'CN' | 'OU'): string | null {
+/** Returns one field of a certificate's subject; null if it is absent. */
+export function subjectPart(certificate: X509Certificate, part: 'CN' | 'OU'): string | null {
   const line = certificate.subject.split('\n').find((other) => other.startsWith(`${part}=`));
   return line === undefined ? null : line.slice(part.length + 1);
 }

@@ -134,15 +134,21 @@ export async function writeProvisioning(
 ): Promise<Loaded<readonly WrittenProvisioning[]>> {
   const site = await loadSite(siteFileIn(siteFolder));
   if (!site.ok) return site;
-  const written: WrittenProvisioning[] = [];
-  await makeFolder(target, PRIVATE_FOLDER_MODE);
-  await ignoreInGit(target, [`*${PROVISIONING_EXTENSION}*`]);
+  // Check all kiosks first: a refusal must not leave new files whose codes nobody has seen.
+  const all: Provisioning[] = [];
   for (const kiosk of only === null ? await kiosksInUse(siteFolder, site.value) : [only]) {
     const contents = await gatherProvisioning(siteFolder, kiosk);
     if (!contents.ok) return contents;
+    all.push(contents.value);
+  }
+  const written: WrittenProvisioning[] = [];
+  await makeFolder(target, PRIVATE_FOLDER_MODE);
+  await ignoreInGit(target, [`*${PROVISIONING_EXTENSION}*`]);
+  for (const contents of all) {
+    const { kiosk } = contents;
     const code = newCode();
     const file = path.join(target, `${site.value.site}-kiosk-${kiosk}${PROVISIONING_EXTENSION}`);
-    await writeDurably(file, await sealProvisioning(contents.value, code));
+    await writeDurably(file, await sealProvisioning(contents, code));
     const name = site.value.kiosks.find(({ id }) => id === kiosk)?.name ?? '';
     written.push({ kiosk, name, file, code });
   }

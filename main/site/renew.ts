@@ -27,7 +27,7 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
-  const read = await readAuthority(folder);
+  const read = await readAuthority(folder, site.value);
   if (!read.ok) return read;
   const known = kiosk === null ? null : findKiosk(site.value, file, kiosk);
   if (known?.ok === false) return known;
@@ -54,7 +54,7 @@ export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Loade
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
-  const authority = await readAuthority(folder);
+  const authority = await readAuthority(folder, site.value);
   if (!authority.ok) return authority;
   const issued = await issuedTo(folder, kiosk);
   if (issued.length === 0)

@@ -68,6 +68,10 @@ export async function dropOldTicketKeys(siteFolder: string, authority: string, b
   if (!before.ok) return before;
   const own = createPublicKey(createPrivateKey(key));
   const dropped = before.value.filter((other) => !other.equals(own)).map(publicText);
+  if (dropped.length === before.value.length)
+    return refused(
+      `the signing key in ${authority} is not listed in ${ticketPublicFile(siteFolder)}, so every ticket would become invalid`,
+    );
   const file = path.join(siteFolder, DROPPED_FILE);
   if (dropped.length > 0) await writeDurably(file, dropped.join('') + ((await readIfThere(file)) ?? ''), FILE_MODE);
   await makeTicketKey(siteFolder, authority, bundles);

@@ -129,7 +129,7 @@ describe('the doctor', () => {
       state: 'warning',
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
     });
-    const authority = await readAuthority(folder);
+    const authority = await readAuthority(folder, site);
     if (!authority.ok) throw new Error(authority.sentence);
     const expired = await createKioskCertificate(authority.value, 1, '127.0.0.1', -1);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expired.key);

@@ -1,0 +1,47 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { runSite } from '../../main/site/program';
+import { openProvisioning } from '../../main/site/provisioning';
+import { prepareSite } from './site.mjs';
+
+const root = mkdtempSync(path.join(os.tmpdir(), 'qk-dist-'));
+const at = (name: string) => path.join(root, name);
+const read = (name: string) => readFileSync(at(name), 'utf8');
+const OLD = [
+  'release/one/codes.txt',
+  'release/one/provisioning/one-kiosk-9.provision',
+  'release/one/provisioning/notes',
+  'victim/provisioning/notes',
+];
+let site: object;
+
+function prepare(changes: object) {
+  for (const name of OLD) {
+    mkdirSync(path.dirname(at(name)), { recursive: true });
+    writeFileSync(at(name), 'old');
+  }
+  writeFileSync(at('site/site.json'), JSON.stringify({ ...site, ...changes }));
+  return prepareSite(at('site'), at('release'));
+}
+
+beforeAll(async () => {
+  await runSite(['create', at('site'), '--site', 'one', '--kiosks', '1'], { out() {}, error() {} });
+  site = JSON.parse(read('site/site.json'));
+});
+afterAll(() => rmSync(root, { recursive: true }));
+
+it.each([{ curency: 'USD' }, { site: '../victim' }])('deletes nothing for a site file with %j', async (changes) => {
+  await expect(prepare(changes)).rejects.toThrow(/is invalid/);
+  for (const name of OLD) expect(read(name)).toBe('old');
+});
+
+it('replaces the provisioning files and their codes only when told to, and nothing else', async () => {
+  const { publish, provisioning } = await prepare({});
+  for (const name of OLD) expect(read(name)).toBe('old');
+  publish();
+  expect(readdirSync(provisioning).sort()).toEqual(['notes', 'one-kiosk-1.provision']);
+  const [, file, code] = /Kiosk 1 {2}(.*) {2}code (\S+)/.exec(read('release/one/codes.txt'))!;
+  expect(await openProvisioning(readFileSync(file!, 'utf8'), code!)).toMatchObject({ ok: true });
+});
