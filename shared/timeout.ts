@@ -1,0 +1,22 @@
+/** The error of `withTimeout`. It has the same code as a timeout of the operating system. */
+export class TimeoutError extends Error {
+  override readonly name = 'TimeoutError';
+  readonly code = 'ETIMEDOUT';
+}
+
+/**
+ * Waits at most `limitMs` milliseconds for a promise, and passes on its result or its error.
+ *
+ * A timeout does not cancel the work, which may still take effect. The caller releases what the work holds, such as a socket or a page.
+ * A result or an error that arrives after the timeout is ignored.
+ *
+ * @param what names the work in the error message, for example "the print page"
+ * @throws TimeoutError if the promise has not settled in time
+ */
+export function withTimeout<T>(work: Promise<T>, limitMs: number, what: string): Promise<T> {
+  return new Promise((resolve, reject) => {
+    // biome-ignore lint/style/noRestrictedGlobals: this is the only timer in shared.
+    const timer = setTimeout(() => reject(new TimeoutError(`${what} timed out after ${limitMs / 1_000} s`)), limitMs);
+    work.finally(() => clearTimeout(timer)).then(resolve, reject);
+  });
+}
