@@ -54,6 +54,13 @@ describe('a kiosk that runs but does not answer', () => {
     expect(answers).toEqual(['buy 100 timeout', 'buy timeout', 'status unreachable', 'change timeout']);
   });
 
+  it('is not waited for when the client closes the connection', async () => {
+    await vi.waitFor(() => expect(sockets).toHaveLength(1));
+    sockets[0]!.allowHalfOpen = true;
+    connection.close();
+    await vi.waitFor(() => expect(connection.closed).toBe(true));
+  });
+
   it('is ignored if it answers too late', async () => {
     const buy = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'a', timeoutMs: 1 });
     const status = connection.execute({ op: 'status' });

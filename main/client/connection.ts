@@ -1,9 +1,11 @@
+import { once } from 'node:events';
 import net from 'node:net';
 import type { Answer, ProgressAnswer } from '../../shared/answers';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { EndpointReply } from '../../shared/endpoint';
 import { NO_CURRENCY } from '../../shared/money';
 import { type ChangingRequest, isChanging, type Request } from '../../shared/requests';
+import { withTimeout } from '../../shared/timeout';
 import { LineReader } from './lines';
 
 /** Longest answer in bytes. `show` with 10,000 full entries stays far below it. */
@@ -12,12 +14,13 @@ const REPLY_LINE_MAX = 256 * 1024 * 1024;
 const GRACE_MS = 3_000;
 /** Timeout of a read. */
 const READ_PATIENCE_MS = 15_000;
+/** Timeout of connecting. A named pipe of Windows waits for its server. */
+const CONNECT_MS = 5_000;
 
 interface Waiting {
   readonly request: Request;
   readonly resolve: (answer: Answer) => void;
   readonly onProgress: (progress: ProgressAnswer) => void;
-  readonly patience: NodeJS.Timeout;
 }
 
 /** A client's connection to a kiosk's local socket. Requests may overlap. Each gets exactly one answer, even if the kiosk dies. */
@@ -34,16 +37,16 @@ export class Connection {
     socket.on('close', () => this.end());
   }
 
-  /** @throws the system's error if no process listens there */
-  static open(address: string): Promise<Connection> {
-    return new Promise((resolve, reject) => {
-      const socket = net.connect(address);
-      socket.once('error', reject);
-      socket.once('connect', () => {
-        socket.removeListener('error', reject);
-        resolve(new Connection(socket));
-      });
-    });
+  /** @throws the system's error if no process listens there, or TimeoutError */
+  static async open(address: string): Promise<Connection> {
+    const socket = net.connect(address);
+    try {
+      await withTimeout(once(socket, 'connect'), CONNECT_MS, 'connecting');
+      return new Connection(socket);
+    } catch (error) {
+      socket.destroy();
+      throw error;
+    }
   }
 
   /** The currency of the amounts in all answers, from the first answer on. */
@@ -59,15 +62,15 @@ export class Connection {
     if (!this.socket.writable) return Promise.resolve(refusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
-    return new Promise((resolve) => {
-      const patience = setTimeout(() => this.settle(seq, silent(request)), patienceMs(request));
-      this.waiting.set(seq, { request, resolve, onProgress, patience });
-      this.socket.write(`${JSON.stringify({ seq, request })}\n`);
-    });
+    const response = new Promise<Answer>((resolve) => this.waiting.set(seq, { request, resolve, onProgress }));
+    this.socket.write(`${JSON.stringify({ seq, request })}\n`);
+    withTimeout(response, patienceMs(request), request.op).catch(() => this.settle(seq, silent(request)));
+    return response;
   }
 
+  /** Closes at once. A kiosk that hangs would never close its side, and the open socket would keep this program from ending. */
   close(): void {
-    this.socket.end();
+    this.socket.destroy();
   }
 
   private read(line: string): void {
@@ -90,7 +93,6 @@ export class Connection {
     const waiting = this.waiting.get(seq);
     if (waiting === undefined) return;
     this.waiting.delete(seq);
-    clearTimeout(waiting.patience);
     waiting.resolve(answer);
   }
 

@@ -3,6 +3,7 @@ import type { EventEmitter } from 'node:events';
 import { Bonjour } from 'bonjour-service';
 import { kioskIdSchema } from '../../shared/ballot';
 import type { KioskSpec } from '../../shared/site';
+import { withTimeout } from '../../shared/timeout';
 import type { PeerAddress } from '../mesh';
 import { isLoopback } from './addresses';
 
@@ -73,10 +74,8 @@ export class Nearby {
   close(): Promise<void> {
     clearInterval(this.asking);
     if (this.failed) return Promise.resolve();
-    return new Promise((resolve) => {
-      setTimeout(resolve, GOODBYE_MS);
-      this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve()));
-    });
+    const announced = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
+    return withTimeout(announced, GOODBYE_MS, 'the announcement').catch(() => undefined);
   }
 
   private fail(error: Error): void {

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { setTimeout } from 'node:timers/promises';
+import { withTimeout } from '../../shared/timeout';
 import { NAME_TIMEOUT_MS } from './settings';
 
 /** Resolves host names. If the name service fails, the last answer is used. */
@@ -14,7 +14,7 @@ export class Names {
     if (isIP(host) !== 0) return [host];
     const asked = this.asked.get(host) ?? this.ask(host);
     const known = this.known.get(host);
-    return known === undefined ? asked : Promise.race([asked, setTimeout(NAME_TIMEOUT_MS, known, { ref: false })]);
+    return known === undefined ? asked : withTimeout(asked, NAME_TIMEOUT_MS, host).catch(() => known);
   }
 
   /** The last lookup failed. */

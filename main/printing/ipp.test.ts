@@ -51,6 +51,25 @@ it('each request has its own connection and is sent as a whole, so that a stoppe
   }
 });
 
+it('refuses a response whose length field points backwards', async () => {
+  // A text attribute named "a", with a length of -6: that leads back to its own start.
+  const body = Buffer.from('02000000000000010141000161fffa03', 'hex');
+  const head = Buffer.from(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n`);
+  server.on('connection', (socket) => socket.once('data', () => socket.end(Buffer.concat([head, body]))));
+  await expect(question()).rejects.toThrow('EBADMSG');
+});
+
+it('times out if the spooler switches protocols, which ends the request without a response or an error', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const connected = once(server, 'connection');
+  const printers = new CupsSpooler().printers();
+  const [socket] = (await connected) as [net.Socket];
+  socket.resume().write('HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: TLS/1.2\r\n\r\n');
+  await once(socket, 'close');
+  vi.advanceTimersByTime(5_000);
+  expect(await printers).toBeNull();
+});
+
 /** More than a socket buffers: once this is written, the kiosk has begun to read. */
 const MUCH = 'X'.repeat(1_000_000);
 

@@ -1,6 +1,7 @@
 import http from 'node:http';
 import os from 'node:os';
 import type { Group, Response } from '@sealsystems/ipp';
+import { withTimeout } from '../../shared/timeout';
 
 /**
  * A local spooler answers at once or hangs: in an old CUPS one slow client blocks all others (CVE-2025-58436). So each request has a time
@@ -80,7 +81,8 @@ export async function ask(
 
 function read(ipp: Awaited<ReturnType<typeof library>>, answer: Buffer): Response {
   try {
-    return ipp.parse(answer);
+    // The library reads lengths as signed numbers. A negative one moves it backwards, into a loop that no timer can end.
+    return ipp.parse(Object.assign(answer, { readInt16BE: answer.readUInt16BE }));
   } catch {
     throw new NoAnswer('EBADMSG', true);
   }
@@ -108,10 +110,10 @@ function userName(): string {
  * Uses a new connection, so that no other request waits for this one. Sends the request in one piece, so that a stopped kiosk leaves no
  * half request.
  */
-function post(place: Place, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
-  return new Promise((resolve, reject) => {
-    let sent = false;
-    const fail = (why: string) => reject(new NoAnswer(why, sent));
+async function post(place: Place, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
+  let sent = false;
+  const abort = new AbortController();
+  const received = new Promise<Buffer>((resolve, reject) => {
     const request = http.request(
       {
         ...place,
@@ -119,6 +121,7 @@ function post(place: Place, path: string, body: Buffer, limitMs: number): Promis
         path,
         headers: { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length },
         agent: false,
+        signal: abort.signal,
       },
       (response) => {
         const chunks: Buffer[] = [];
@@ -128,16 +131,14 @@ function post(place: Place, path: string, body: Buffer, limitMs: number): Promis
           bytes += chunk.length;
           if (bytes > ANSWER_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
         });
-        response.on('error', (error) => fail(error.message));
+        response.on('error', reject);
         response.on('end', () => {
-          if (response.statusCode !== 200) return fail(`HTTP ${response.statusCode}`);
+          if (response.statusCode !== 200) return reject(new Error(`HTTP ${response.statusCode}`));
           resolve(Buffer.concat(chunks));
         });
       },
     );
-    const limit = setTimeout(() => request.destroy(new Error('ETIMEDOUT')), limitMs);
-    request.on('close', () => clearTimeout(limit));
-    request.on('error', (error: NodeJS.ErrnoException) => fail(error.code ?? error.message));
+    request.on('error', reject);
     request.on('socket', (socket) => {
       const connected = () => {
         sent = true;
@@ -147,4 +148,11 @@ function post(place: Place, path: string, body: Buffer, limitMs: number): Promis
     });
     request.end(body);
   });
+  try {
+    return await withTimeout(received, limitMs, 'the spooler');
+  } catch (error) {
+    abort.abort();
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new NoAnswer(code ?? message, sent);
+  }
 }

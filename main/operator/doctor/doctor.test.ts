@@ -3,6 +3,7 @@ import https from 'node:https';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../scripts/ports.mjs';
 import type { Answer } from '../../../shared/answers';
@@ -19,7 +20,7 @@ import { runSite } from '../../site/program';
 import { checkRuntime } from './checks';
 import { examine, runDoctor } from './doctor';
 import { checkFonts, hasLetter } from './fonts';
-import { checkPrinter } from './network';
+import { checkPeer, checkPrinter } from './network';
 
 let root: string;
 let folder: string;
@@ -295,4 +296,17 @@ describe('the doctor', () => {
     expect(checkRuntime('18.1.0')).toMatchObject({ state: 'bad' });
     expect(checkRuntime('20.18.0')).toMatchObject({ state: 'good' });
   });
+});
+
+it('gives up on a peer that trickles its response', async () => {
+  const bundle = await loadBundle(folder, 2);
+  if (!bundle.ok) throw new Error(bundle.sentence);
+  const server = createTlsServer({ ...bundle.value }, (socket) => {
+    socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
+    const trickle = setInterval(() => socket.write('x'), 100);
+    socket.on('close', () => clearInterval(trickle));
+  });
+  await new Promise<void>((resolve) => server.listen(site.kiosks[1]!.port, '127.0.0.1', resolve));
+  closers.push(() => server.close());
+  expect(await checkPeer(site, site.kiosks[1]!, bundle.value)).toMatchObject([{ what: expect.stringContaining('(no answer)') }]);
 });

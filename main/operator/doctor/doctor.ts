@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { TimeoutError, withTimeout } from '../../../shared/timeout';
 import { dataFolder, demoSiteFile, fromCaller } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
 import type { Output } from '../../site/program';
@@ -70,9 +71,7 @@ export async function examine(kiosk: number, siteFile: string, givenData: string
   if (bundle.ok) checks.push(...(await checkCertificate(folder, site.value, kiosk, bundle.value, Date.now())));
   else checks.push(bad('certificate', bundle.sentence, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
   const data = givenData ?? dataFolder(site.value.site, kiosk);
-  checks.push(await checkData(data, site.value.uid, kiosk), await checkSpace(data), await checkSpeed(data));
-  const ledger = await checkLedger(data, site.value.uid);
-  if (ledger !== null) checks.push(ledger);
+  checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
   const status = await statusOf(data);
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
@@ -92,6 +91,17 @@ export async function examine(kiosk: number, siteFile: string, givenData: string
   }
   checks.push(...(await checkPrinter()), ...(await checkFonts(site.value)));
   return checks;
+}
+
+/** Time limit for all checks of the disk together. */
+const DISK_MS = 20_000;
+
+function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
+  const check = async () => [await checkData(data, uid, kiosk), await checkSpace(data), await checkSpeed(data)];
+  return withTimeout(check(), DISK_MS, `checking ${data}`).catch((error: unknown) => {
+    if (!(error instanceof TimeoutError)) throw error;
+    return [bad('disk', error.message, 'check the disk, or replace it')];
+  });
 }
 
 function checkText({ name, state, what, remedy }: Check): string {

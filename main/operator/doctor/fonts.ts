@@ -1,14 +1,13 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { SiteFile } from '../../../shared/site';
+import { runCommand } from '../../childProcess';
 import { type Check, good, warning } from './checks';
 
-const execute = promisify(execFile);
 /** Most characters to check: each takes one call. A script without a font shows in the first few. */
 const LETTERS_MAX = 64;
 /** Every font has the Latin, Greek and Cyrillic characters below this code. */
 const COMMON_BELOW = 0x530;
 const SHOWN_MAX = 10;
+const FONT_LIST_MS = 10_000;
 
 /** Whether a font of this system has the character; null if the system can't be asked. */
 export type HasLetter = (letter: string) => Promise<boolean | null>;
@@ -16,8 +15,8 @@ export type HasLetter = (letter: string) => Promise<boolean | null>;
 /** Asks fontconfig, like Chromium on Linux. */
 export async function hasLetter(letter: string): Promise<boolean | null> {
   try {
-    const { stdout } = await execute('fc-list', [`:charset=${letter.codePointAt(0)!.toString(16)}`, 'family']);
-    return stdout.trim() !== '';
+    const families = await runCommand('fc-list', [`:charset=${letter.codePointAt(0)!.toString(16)}`, 'family'], FONT_LIST_MS);
+    return families.trim() !== '';
   } catch {
     return null;
   }

@@ -1,10 +1,11 @@
-import { lookup, resolve4 } from 'node:dns/promises';
+import { lookup, Resolver } from 'node:dns/promises';
 import https from 'node:https';
 import net from 'node:net';
 import os from 'node:os';
 import type { StatusAnswer } from '../../../shared/commands/status';
 import type { PrinterState } from '../../../shared/printing';
 import { certificateName, type KioskSpec, type SiteFile } from '../../../shared/site';
+import { withTimeout } from '../../../shared/timeout';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { isLoopback, listenHost } from '../../kiosk/addresses';
@@ -91,7 +92,7 @@ export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Che
   if (isLoopback(host)) return bad(name, `others can't reach this kiosk at ${host}`, remedy);
   const found = await addressesOf(host);
   // Debian maps the machine's own name to a loopback address. The others ask the name service.
-  const outside = found.length > 0 && found.every(isLoopback) ? await resolve4(host).catch(() => []) : found;
+  const outside = found.length > 0 && found.every(isLoopback) ? await askNameServer(host) : found;
   if (outside.some((address) => own.includes(address))) return good(name, `${host} leads to this machine`);
   if (outside.length > 0)
     return bad(
@@ -102,8 +103,15 @@ export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Che
   return warning(name, `no name service knows ${host}`, `the others need it in their hosts files; or ${remedy}`);
 }
 
+function askNameServer(host: string): Promise<readonly string[]> {
+  const resolver = new Resolver();
+  return withTimeout(resolver.resolve4(host), PEER_TIMEOUT_MS, host)
+    .catch(() => [])
+    .finally(() => resolver.cancel());
+}
+
 async function addressesOf(host: string): Promise<readonly string[]> {
-  return (await lookup(host, { all: true }).catch(() => [])).map(({ address }) => address);
+  return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
 /** Checks another kiosk's address, certificate and clock. */
@@ -171,7 +179,8 @@ type Seen =
   { readonly kind: 'answer'; readonly certified: string; readonly date: number } | { readonly kind: 'error'; readonly code: string };
 
 function ask({ host, port }: KioskSpec, bundle: Bundle): Promise<Seen> {
-  return new Promise((resolve) => {
+  const abort = new AbortController();
+  const seen = new Promise<Seen>((resolve) => {
     let certified = 'nobody';
     const request = https.get(
       {
@@ -180,19 +189,22 @@ function ask({ host, port }: KioskSpec, bundle: Bundle): Promise<Seen> {
         path: '/',
         ...bundle,
         agent: false,
-        timeout: PEER_TIMEOUT_MS,
+        signal: abort.signal,
         checkServerIdentity: (_host, certificate) => {
           certified = String(certificate.subject?.CN);
           return undefined;
         },
       },
       (response) => {
-        response.resume();
+        response.destroy();
         resolve({ kind: 'answer', certified, date: Date.parse(response.headers.date ?? '') });
       },
     );
-    request.on('timeout', () => request.destroy(Object.assign(new Error('timeout'), { code: 'no answer' })));
     request.on('error', (error: NodeJS.ErrnoException) => resolve({ kind: 'error', code: error.code ?? error.message }));
+  });
+  return withTimeout(seen, PEER_TIMEOUT_MS, host).catch(() => {
+    abort.abort();
+    return { kind: 'error', code: 'no answer' };
   });
 }
 
