@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
 import type { StatusAnswer } from '../../shared/commands/status';
@@ -83,6 +85,20 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   await expect.poll(() => at.ask(3, { op: 'status' }), { timeout: 40_000 }).toMatchObject({ problem: null });
   await sellsAt(at, 3);
   await checkBooks(at, THREE);
+});
+
+it('stop ends a kiosk within 10 s although a file operation never returns', TEST_TIMEOUT, async (context) => {
+  if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
+  site = await DiskSite.make(null, 1);
+  await (await site.start(1)).end('SIGTERM');
+  // Opening a pipe without a reader blocks, like a network drive without its server.
+  const logFile = path.join(site.data(1), 'logs', 'kiosk.log');
+  await rm(logFile);
+  execFileSync('mkfifo', [logFile]);
+  const kiosk = await site.start(1);
+  expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
+  await expect.poll(() => kiosk.over, { timeout: 10_000 }).toBe(true);
+  expect(await kiosk.ended).toBe('SIGALRM');
 });
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', TEST_TIMEOUT, async (context) => {

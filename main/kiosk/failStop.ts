@@ -1,4 +1,6 @@
+import { killSelfAfter } from '../childProcess';
 import type { LogFile } from './logFile';
+import { STOP_KILL_MS } from './timing';
 
 /** Exit status after an internal error. */
 export const FATAL_STATUS = 70;
@@ -34,6 +36,18 @@ export function endLog(): void {
   file?.finish();
 }
 
+let isShuttingDown = false;
+
+/**
+ * Makes sure that this process ends within `STOP_KILL_MS` of the first call, whatever hangs. Being killed loses nothing, because the kiosk
+ * acknowledges only what is on its disk.
+ * @param status the intended exit status. For 0 the signal is SIGALRM, after which systemd does not restart the kiosk.
+ */
+export function limitShutdown(status = 0): void {
+  if (!isShuttingDown) killSelfAfter(STOP_KILL_MS, status === 0 ? 'ALRM' : 'KILL');
+  isShuttingDown = true;
+}
+
 /**
  * Ends the process at the first uncaught error: a kiosk in an unknown state must not vote. By default Electron continues after an
  * unhandled rejection.
@@ -44,6 +58,8 @@ export function failStop(): void {
     endLog();
     process.exit(FATAL_STATUS);
   };
+  // A desktop sends these streams to a file. If its disk is full, the kiosk has to stay up to say so.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   process.on('uncaughtException', die);
   process.on('unhandledRejection', die);
 }

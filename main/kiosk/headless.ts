@@ -1,5 +1,5 @@
 import { readKioskArguments } from './arguments';
-import { endLog, failStop, keepLog, log } from './failStop';
+import { endLog, failStop, keepLog, limitShutdown, log } from './failStop';
 import { startKiosk } from './index';
 import { LogFile } from './logFile';
 import { tuneRuntime } from './runtime';
@@ -11,7 +11,8 @@ tuneRuntime();
 
 async function main(): Promise<void> {
   const args = readKioskArguments(process.argv.slice(2));
-  const started = args.ok ? await startKiosk({ ...args.value, log, onFolder: (folder) => keepLog(new LogFile(folder)) }) : args;
+  const onFolder = (folder: string) => keepLog(new LogFile(folder));
+  const started = args.ok ? await startKiosk({ ...args.value, log, onFolder, onStopping: limitShutdown }) : args;
   if (!started.ok) {
     process.stderr.write(`${started.sentence}\n`);
     endLog();

@@ -4,6 +4,7 @@ import type { ReserveView } from '../../shared/reserves';
 import { englishOf, type Said, saidOf, told } from '../../shared/said';
 import type { KioskService, KioskView } from '../../shared/service';
 import { type KioskSpec, type Locality, localityOf } from '../../shared/site';
+import { TimeoutError, withTimeout } from '../../shared/timeout';
 import type { HeldBack } from '../../shared/values';
 import { APP_VERSION } from '../../shared/version';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
@@ -33,7 +34,7 @@ import { Requests } from './requests';
 import { lostReserveWarning, reserveAlarms, reserveViews } from './reserveViews';
 import { SalesGuard } from './salesGuard';
 import { type Files, readSiteFiles, SiteFiles } from './siteFiles';
-import { EXIT_MS, HAND_OVER_MS, QUIET_REVIEW_MS, REVIEW_MS, STARTING_MS, UPKEEP_MS } from './timing';
+import { EXIT_MS, HAND_OVER_MS, QUIET_REVIEW_MS, REVIEW_MS, STARTING_MS, STOP_MS, STOP_PRINTING_MS, UPKEEP_MS } from './timing';
 import { viewOf } from './view';
 import { ViewFeed } from './viewFeed';
 
@@ -52,6 +53,8 @@ export interface KioskOptions {
   readonly onFolder: (folder: string) => void;
   /** The kiosk exists and can be displayed. It has no links yet and may still fail to start. */
   readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
+  /** The kiosk has been told to stop. */
+  readonly onStopping?: () => void;
 }
 
 export interface RunningKiosk {
@@ -76,9 +79,9 @@ export interface RunningKiosk {
   touched(): void;
   /** The machine is about to sleep, or has slept. Others may lead by now. */
   slept(): void;
-  /** Work to finish before the kiosk stops: pages that are being printed need the log. */
-  leaveAfter(work: () => Promise<void>): void;
-  /** Hands over leadership and stops. */
+  /** Work to finish before the kiosk stops: pages that are being printed need the log. The kiosk waits at most `limitMs` for it. */
+  leaveAfter(work: (limitMs: number) => Promise<void>): void;
+  /** Hands over leadership and stops. Resolves within `STOP_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void>;
 }
 
@@ -135,7 +138,7 @@ class Kiosk implements RunningKiosk {
   private failure: Said | null = null;
   /** The warnings that are in the log file. */
   private warned: readonly string[] = [];
-  private unfinished: () => Promise<void> = () => Promise.resolve();
+  private unfinished: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private leaving: Promise<void> | null = null;
   /** It has been able to sell since its start, so it is no longer "starting". */
   private begun = false;
@@ -281,7 +284,7 @@ class Kiosk implements RunningKiosk {
     this.driver.input({ type: 'slept' });
   }
 
-  leaveAfter(work: () => Promise<void>): void {
+  leaveAfter(work: (limitMs: number) => Promise<void>): void {
     this.unfinished = work;
   }
 
@@ -305,8 +308,20 @@ class Kiosk implements RunningKiosk {
   }
 
   stop(): Promise<void> {
-    this.leaving ??= this.unfinished().then(() => this.leave());
+    this.leaving ??= this.stopInTime();
     return this.leaving;
+  }
+
+  private async stopInTime(): Promise<void> {
+    this.options.onStopping?.();
+    const giveUp = (error: unknown) => {
+      if (!(error instanceof TimeoutError)) throw error;
+      this.options.log(`${error.message}; the kiosk stops anyway`);
+    };
+    const printed = withTimeout(this.unfinished(STOP_PRINTING_MS), STOP_PRINTING_MS, 'printing').catch(giveUp);
+    const left = printed.then(() => this.leave());
+    await withTimeout(left, STOP_MS, 'closing the links and the data folder').catch(giveUp);
+    this.resolveStopped(0);
   }
 
   private async leave(): Promise<void> {
@@ -324,7 +339,6 @@ class Kiosk implements RunningKiosk {
     await this.links.close();
     await this.history.flush();
     await this.store.close();
-    this.resolveStopped(0);
   }
 
   private carryOut(effect: Parameters<DriverPorts['carryOut']>[0]): void {

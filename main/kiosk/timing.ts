@@ -30,6 +30,12 @@ export const HELD_BACK_MS = 15_000;
 export const JUST_OPENED_MS = 10_000;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
+/** Before that, it waits at most this long for pages that are being printed. */
+export const STOP_PRINTING_MS = 4_000;
+/** This long after `stop`, the kiosk exits without waiting for anything else. */
+export const STOP_MS = 8_000;
+/** This long after `stop`, a process that has not managed to exit is killed. The documented limit is 10 s. */
+export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const ENDING_MS = 5_000;
 /** Time for the answer of `exit` to reach the client. */

@@ -1,11 +1,8 @@
-import { execFile } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { promisify } from 'node:util';
+import { runCommand } from '../childProcess';
 import { FATAL_STATUS } from '../kiosk/failStop';
 import { writeDurably } from '../storage/files';
-
-const execute = promisify(execFile);
 
 export const UNIT = 'quorum-kiosk.service';
 /** This environment variable is set if systemd started the kiosk. */
@@ -16,6 +13,8 @@ const WRONG_FILE = '%t/%N.wrong';
 /** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
 const RESTART_S = 5;
 const WRONG_S = 25;
+/** Time limit for a call of systemctl. A start may also have to wait for the delay above. */
+const SYSTEMCTL_MS = 10_000;
 
 /** Arguments that only count once. Those with a value are already saved in installed.json. */
 const DONE_VALUED = ['--provision', '--code-file', '--metrics'];
@@ -45,6 +44,8 @@ ExecStart=:${command.map(quoted).join(' ')}
 WorkingDirectory=-${folder.replaceAll('%', '%%')}
 ${variables.map(([name, value]) => `Environment=${quoted(`${name}=${value}`)}`).join('\n')}
 Restart=on-failure
+# This signal ends a kiosk that was told to stop and hangs.
+RestartPreventExitStatus=SIGALRM
 RestartSec=${RESTART_S}
 ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${WRONG_FILE}"'
 ExecStartPre=/bin/sh -c 'if rm "${WRONG_FILE}" 2>/dev/null; then sleep ${WRONG_S}; fi'
@@ -76,12 +77,12 @@ export async function handOver(): Promise<string | null> {
   const write = async (own: readonly string[]) => {
     const text = unitText([APPIMAGE ?? process.execPath, ...own], process.cwd(), process.env);
     await writeDurably(path.join(folder, UNIT), text);
-    await execute('systemctl', ['--user', 'daemon-reload']);
+    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_MS);
   };
   try {
     await mkdir(folder, { recursive: true });
     await write(words);
-    await execute('systemctl', ['--user', 'start', UNIT]);
+    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_MS + WRONG_S * 1_000);
     if (words.some((word) => ONCE.includes(word))) await write(words.filter((word) => !ONCE.includes(word)));
     return null;
   } catch (error) {
