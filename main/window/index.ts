@@ -1,11 +1,12 @@
 import path from 'node:path';
-import { failStop } from '../kiosk/failStop';
+import { failStop, limitShutdown } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { app } from './electron';
 import { findKnown, toolWords } from './firstKiosk';
 import { openWindow } from './firstWindow';
 import { registerScheme } from './protocol';
+import { disableChromiumNetwork } from './security';
 
 /**
  * The first moments of the window. This module loads little, so that the window opens at once. Its page loads in another process while
@@ -42,6 +43,9 @@ if (tool === null) {
   // The processor draws forms and lists as fast as a graphics card, whose driver takes time and can fail.
   app.disableHardwareAcceleration();
   registerScheme();
+  disableChromiumNetwork();
+  app.on('before-quit', () => limitShutdown());
+  app.on('quit', (_event, status) => limitShutdown(status));
   void start();
 } else {
   void runProgram(tool);

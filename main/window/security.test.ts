@@ -36,6 +36,7 @@ describe('the lockdown', () => {
     const prevented: string[] = [];
     const opened: unknown[] = [];
     const contents = {
+      setWebRTCIPHandlingPolicy: () => undefined,
       setWindowOpenHandler: (handler: () => unknown) => opened.push(handler()),
       on: (name: string, listener: (event: { preventDefault(): void }) => void) => {
         listener({ preventDefault: () => prevented.push(name) });

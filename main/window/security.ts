@@ -19,7 +19,21 @@ export const PAGE_PREFERENCES: WebPreferences = {
   backgroundThrottling: false,
 };
 
-/** Denies permissions, new windows, navigation and embedded pages. */
+/**
+ * Takes the network away from Chromium, for all pages, frames and workers. Call it before the app is ready. The kiosk's own links use
+ * Node's sockets, and are not affected.
+ *
+ * The content security policy does not cover WebRTC, DNS prefetching or preconnecting. But Chromium passes the host of every connection
+ * through its resolver, even a numeric address, so a resolver that always fails stops them all. The exception is WebRTC over UDP, which
+ * `lockContents` turns off.
+ */
+export function disableChromiumNetwork(): void {
+  app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ^NOTFOUND');
+  // Chromium must not search the network for a proxy either.
+  app.commandLine.appendSwitch('no-proxy-server');
+}
+
+/** Denies permissions, new windows, navigation, embedded pages and WebRTC over UDP. */
 export function setupLockdown(session: Session): void {
   session.setPermissionRequestHandler((_contents, _permission, callback) => callback(false));
   session.setPermissionCheckHandler(() => false);
@@ -28,6 +42,7 @@ export function setupLockdown(session: Session): void {
 }
 
 function lockContents(contents: WebContents): void {
+  contents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');
   contents.setWindowOpenHandler(() => ({ action: 'deny' }));
   contents.on('will-navigate', (event) => event.preventDefault());
   contents.on('will-redirect', (event) => event.preventDefault());
