@@ -286,6 +286,8 @@ export const ENGLISH = {
   queue_unwritable: (folder: string, code: string) =>
     `the print queue can't be saved in ${folder} (${code}); free some space and print again`,
   spooler_silent: (detail: string) => `the print spooler does not answer (${detail}); make sure that it is running, or print to the folder`,
+  pdf_failed: () => 'the PDF could not be made; try again',
+  print_page_crashed: () => 'the process that prepares pages has crashed; print again',
   page_not_ready: (name: string) => `the page ${name} could not be prepared; print again`,
 
   // What stops a kiosk.

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import type * as Electron from 'electron';
+import { TimeoutError, withTimeout } from '../../shared/timeout';
 
 // An `import` would load all of Electron's modules, which takes 20 ms of the start. This way each is loaded when first used.
 const electron = createRequire(import.meta.url)('electron') as typeof Electron;
@@ -7,6 +8,16 @@ const electron = createRequire(import.meta.url)('electron') as typeof Electron;
 export const { app, BrowserWindow, dialog, ipcMain, Menu, nativeTheme, powerMonitor, powerSaveBlocker, protocol, session } = electron;
 /** The screen without the system's bars. Only needed if a window has a given place. */
 export const workArea = () => electron.screen.getPrimaryDisplay().workArea;
-/** Opens a file in the desktop's program for it. Resolves with the error; '' for none. */
-export const openPath = (file: string) => electron.shell.openPath(file);
 export type BrowserWindow = Electron.BrowserWindow;
+
+const OPEN_MS = 5_000;
+
+/**
+ * Opens a file in the desktop's program for it. Resolves with the error; '' for none. A timeout is no error: failures are reported at once,
+ * but some desktops report success only when the viewer is closed.
+ */
+export function openPath(file: string): Promise<string> {
+  return withTimeout(electron.shell.openPath(file), OPEN_MS, 'the viewer').catch((error: Error) =>
+    error instanceof TimeoutError ? '' : error.message,
+  );
+}

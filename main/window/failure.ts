@@ -8,8 +8,8 @@ import type { FirstWindow } from './firstWindow';
 const TRY_AGAIN_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function tellFailure(first: FirstWindow, folder: string, why: Said): Promise<void> {
-  const { window, ipc } = first;
+export async function tellFailure(first: FirstWindow, why: Said): Promise<void> {
+  const { window, ipc, folder } = first;
   const sentence = englishOf(why);
   if (sentence !== first.failure) {
     keepLog(new LogFile(folder));

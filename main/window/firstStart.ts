@@ -4,16 +4,19 @@ import { z } from 'zod';
 import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONING_MAX_LENGTH } from '../../shared/assistant';
 import { Told, told } from '../../shared/said';
 import type { SiteFile } from '../../shared/site';
+import { withTimeout } from '../../shared/timeout';
 import { type Installation, install, openOwn, packedSite } from '../kiosk/installation';
 import { homeFolder } from '../site/folders';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../site/provisioning';
 import { built } from './built';
 import { app, BrowserWindow, dialog } from './electron';
 import { IpcServer } from './ipc';
-import { findProvisioningFiles, foundFile } from './media';
+import { findProvisioningFiles, foundFile, MEDIA_MS } from './media';
 import { ASSISTANT_URL } from './pages';
+import { keepPageLoaded } from './pageWatchdog';
 import { createPdfPrinter } from './pdf';
 import { systemPrinting } from './printing';
+import { claimProfile } from './profile';
 import { setupSession } from './protocol';
 import { createRouter, route } from './router';
 import { PAGE_PREFERENCES } from './security';
@@ -32,8 +35,7 @@ export type AssistantRoutes = ReturnType<typeof assistantRoutes>;
 
 /** Asks in its own window how to set up this machine. Null if the window was closed and nothing was set up. */
 export async function runAssistant(log: (line: string) => void): Promise<FirstStart | null> {
-  app.setPath('userData', path.join(homeFolder(), 'assistant'));
-  if (!app.requestSingleInstanceLock()) return null;
+  if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.
@@ -53,7 +55,7 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
     new IpcServer(window).serve(createRouter(assistantRoutes(window, site, resolve), () => ({ state: 'signed_out', clerk: null }), log));
     // Has no effect if the assistant has finished.
     window.on('closed', () => resolve(null));
-    void window.loadURL(ASSISTANT_URL);
+    keepPageLoaded(window, ASSISTANT_URL, log);
   });
 }
 
@@ -78,7 +80,7 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'], filters });
       const [file] = filePaths;
       if (file === undefined) return null;
-      const text = await readFile(file, 'utf8');
+      const text = await withTimeout(readFile(file, 'utf8'), MEDIA_MS, `reading ${file}`);
       return foundFile(text.slice(0, PROVISIONING_MAX_LENGTH + 1));
     }),
     open: route('anyone', z.strictObject({ text: fileText, code: z.string().max(200) }), async ({ text, code }): Promise<OpenedFile> => {

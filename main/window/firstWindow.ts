@@ -5,6 +5,7 @@ import { app, Menu } from './electron';
 import type { KnownKiosk } from './firstKiosk';
 import { IpcServer } from './ipc';
 import { lockToCounter } from './kioskMode';
+import { claimProfile } from './profile';
 import { setupSession } from './protocol';
 import { handOver, isSupervised } from './supervisor';
 import { createWindow } from './window';
@@ -12,6 +13,8 @@ import { createWindow } from './window';
 /** The kiosk's window, opened before the kiosk runs. */
 export interface FirstWindow {
   readonly window: BrowserWindow;
+  /** The kiosk's data folder. */
+  readonly folder: string;
   /** Holds the page's requests until the kiosk can answer them. */
   readonly ipc: IpcServer;
   /** Whether closing the window is allowed: no kiosk is running, or it is shutting down. */
@@ -31,9 +34,8 @@ export function refuse(sentence: string): void {
 
 /** Opens a kiosk's window. Null if it is already open or systemd takes over; then this process ends. */
 export async function openWindow({ folder, title, locked }: KnownKiosk): Promise<FirstWindow | null> {
-  // Set this before Chromium writes anything: each kiosk has its own profile and lock.
-  app.setPath('userData', path.join(folder, 'window'));
-  if (!app.requestSingleInstanceLock()) {
+  // Each kiosk has its own profile and lock.
+  if (!claimProfile(path.join(folder, 'window'))) {
     refuse(`${title} is already open with the data folder ${folder}`);
     return null;
   }
@@ -52,7 +54,7 @@ export async function openWindow({ folder, title, locked }: KnownKiosk): Promise
   await app.whenReady();
   setupSession();
   const window = createWindow(title, () => first.mayClose, locked, log);
-  const first: FirstWindow = { window, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  const first: FirstWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => first.stop());
   // Starting the kiosk again shows this window.
   app.on('second-instance', () => {

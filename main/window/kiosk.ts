@@ -5,7 +5,7 @@ import type { WindowMode } from '../../shared/ipc';
 import { chosenPrinter, type PrintLanguage } from '../../shared/printing';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
-import { endLog, FATAL_STATUS, keepLog, log } from '../kiosk/failStop';
+import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
 import { findUnattended, type Installation, installUnattended, kioskOf, readInstallation, writeInstallation } from '../kiosk/installation';
 import { LogFile } from '../kiosk/logFile';
 import { Records } from '../printing/records';
@@ -30,9 +30,6 @@ import { SettingsFile } from './settings';
 import { watchSleep } from './sleep';
 import { setStartAtLogin } from './startAtLogin';
 import { isSupervised } from './supervisor';
-
-/** How long a stopping kiosk waits for pages at a printer. */
-const PRINTING_PATIENCE_MS = 10_000;
 
 type Made = Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>;
 
@@ -107,7 +104,7 @@ async function waitForSetUp(words: readonly string[], wrong: Loaded<Installation
   const folder = path.join(homeFolder(), 'assistant');
   const first = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (first === null) return;
-  for (let found = wrong; !found.ok; found = await findInstallation(words)) await tellFailure(first, folder, found.said);
+  for (let found = wrong; !found.ok; found = await findInstallation(words)) await tellFailure(first, found.said);
   endLog();
   // systemd starts it again.
   if (isSupervised()) return app.exit(1);
@@ -127,7 +124,10 @@ async function findInstallation(words: readonly string[]): Promise<Loaded<Instal
   return installUnattended(ordered.value);
 }
 
-/** Starts a kiosk. An installed one tries again until it starts, because nobody may be there. */
+/**
+ * Starts a kiosk. An installed one shows why it can't and tries again until it starts, because nobody may be there. So does any kiosk
+ * whose disk fails.
+ */
 async function startNamed(args: KioskArguments, installed: Installation | null, opened: FirstWindow | null): Promise<void> {
   const known = opened === null ? await knownWithCare(args, installed) : null;
   if (known?.ok === false) return refuse(known.sentence);
@@ -144,11 +144,11 @@ async function startNamed(args: KioskArguments, installed: Installation | null, 
     const onMade = (kiosk: Made) => {
       if (first.failure === null) shown = show(kiosk, installed, first);
     };
-    const started = await startKiosk({ ...args, rejoin, log, onFolder, onMade });
+    const started = await startKiosk({ ...args, rejoin, log, onFolder, onMade, onStopping: limitShutdown });
     if (started.ok) return open(started.kiosk, installed, first, shown ?? show(started.kiosk, installed, first));
-    if (installed === null) return refuse(started.sentence);
+    if (installed === null && started.said.code !== 'file_failed') return refuse(started.sentence);
     shown?.end();
-    await tellFailure(first, args.dataPath ?? dataFolder(installed.site, args.kiosk), started.said);
+    await tellFailure(first, started.said);
   }
 }
 
@@ -216,7 +216,7 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
     log,
   };
   const prints = setupPrinting(printing);
-  kiosk.leaveAfter(() => prints.finish(PRINTING_PATIENCE_MS));
+  kiosk.leaveAfter((limitMs) => prints.finish(limitMs));
   kiosk.printWith((sale, tickets) => {
     const clerk = kiosk.service.view().desk.clerk?.id ?? OPERATOR;
     return prints.add({ sale, clerk, tickets, ...prints.view().choice });

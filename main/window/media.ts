@@ -3,10 +3,13 @@ import os from 'node:os';
 import path from 'node:path';
 import { type FoundFile, PROVISIONING_MAX_LENGTH } from '../../shared/assistant';
 import { Told } from '../../shared/said';
+import { withTimeout } from '../../shared/timeout';
 import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../site/provisioning';
 
 /** Most files read per USB stick. For more, there is the system's file dialog. */
 const FILES_MAX = 300;
+/** Time limit for reading a folder or a file on a drive. A network drive without its server never responds. */
+export const MEDIA_MS = 3_000;
 
 /** Folders where the system mounts USB sticks. */
 export function mediaFolders(platform: NodeJS.Platform = process.platform, user: string = os.userInfo().username): readonly string[] {
@@ -43,8 +46,9 @@ async function filesIn(folder: string): Promise<FoundFile[]> {
     files.map(async (name) => {
       const file = path.join(folder, name);
       try {
-        const { size } = await stat(file);
-        return size > PROVISIONING_MAX_LENGTH ? [] : [foundFile(await readFile(file, 'utf8'))];
+        const found = await withTimeout(stat(file), MEDIA_MS, file);
+        if (!found.isFile() || found.size > PROVISIONING_MAX_LENGTH) return [];
+        return [foundFile(await withTimeout(readFile(file, 'utf8'), MEDIA_MS, file))];
       } catch {
         return [];
       }
@@ -54,5 +58,5 @@ async function filesIn(folder: string): Promise<FoundFile[]> {
 }
 
 function names(folder: string): Promise<string[]> {
-  return readdir(folder).catch(() => []);
+  return withTimeout(readdir(folder), MEDIA_MS, folder).catch(() => []);
 }

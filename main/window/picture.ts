@@ -2,6 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserWindow } from 'electron';
 import type { KioskService } from '../../shared/service';
+import { withTimeout } from '../../shared/timeout';
 import { writeDurably } from '../storage/files';
 
 /** The first picture is taken when the kiosk sells, or after this time. */
@@ -9,6 +10,7 @@ const FIRST_MS = 10_000;
 /** Later pictures are at least this far apart. */
 const EVERY_MS = 2_000;
 const DRAW_MS = 400;
+const CAPTURE_MS = 10_000;
 
 /** Saves a PNG of the window to a file, for machines without a screen. */
 export function setupPicture(window: BrowserWindow, service: KioskService, file: string, log: (line: string) => void): void {
@@ -18,7 +20,7 @@ export function setupPicture(window: BrowserWindow, service: KioskService, file:
     scheduled = false;
     if (window.isDestroyed()) return;
     try {
-      const image = await window.webContents.capturePage();
+      const image = await withTimeout(window.webContents.capturePage(), CAPTURE_MS, 'capturing the page');
       await mkdir(path.dirname(file), { recursive: true });
       await writeDurably(file, image.toPNG(), 0o644);
     } catch (error) {

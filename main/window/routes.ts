@@ -22,6 +22,7 @@ import { openPath } from './electron';
 import { writeExport, writeFresh } from './exports';
 import type { HiddenPage } from './hiddenPage';
 import type { OpenSales } from './openSales';
+import { printWindowToPdf } from './pdf';
 import { route } from './router';
 import type { SettingsFile } from './settings';
 
@@ -163,7 +164,7 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     }),
     /** Saves the report on the screen under this name, and returns the path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await windowToPdf(window)) };
+      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await printWindowToPdf(window)) };
       return exported.file;
     }),
     /** Opens an export or a PDF of tickets in the desktop's program for it. */
@@ -223,10 +224,4 @@ function redact(view: KioskView): KioskView {
     desk: allows(desk, 'clerk') ? desk : { ...desk, shift: null },
     pending: allows(desk, ['kiosks']) ? pending : [],
   };
-}
-
-async function windowToPdf(window: BrowserWindow) {
-  const colour = window.getBackgroundColor();
-  window.setBackgroundColor('#ffffff');
-  return window.webContents.printToPDF({ pageSize: 'A4', printBackground: true }).finally(() => window.setBackgroundColor(colour));
 }

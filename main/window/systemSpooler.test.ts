@@ -1,5 +1,6 @@
 import type { WebContents, WebContentsPrintOptions } from 'electron';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { withTimeout } from '../../shared/timeout';
 import { pagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 
@@ -15,7 +16,7 @@ class FakePage implements PrintingPage {
   loads: Error | null | 'at once' = 'at once';
   printers: unknown[] | Error | 'hangs' = [];
   asked = 0;
-  discarded = 0;
+  crash = () => {};
 
   private readonly contents = {
     loadURL: async (url: string) => {
@@ -36,12 +37,11 @@ class FakePage implements PrintingPage {
     },
   };
 
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>): Promise<T> {
-    return work(this.contents as unknown as WebContents);
-  }
-
-  discard(): void {
-    this.discarded += 1;
+  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T> {
+    const crashed = new Promise<never>((_resolve, reject) => {
+      this.crash = () => reject(new Error('the print page crashed'));
+    });
+    return withTimeout(Promise.race([work(this.contents as unknown as WebContents), crashed]), limitMs, 'the print page');
   }
 }
 
@@ -108,20 +108,27 @@ describe('printers of a system without CUPS', () => {
       page.answer = [false, reason];
       expect(await submitted()).toEqual({ kind: 'unclear' });
     }
-    expect(page.discarded).toBe(0);
   });
 
   it("run into the timeout if they never answer, and the page's state is unknown", async () => {
     page.answer = 'hangs';
     const answer = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(59_999);
-    expect(page.discarded).toBe(0);
+    expect(await Promise.race([answer, 'waits'])).toBe('waits');
     await vi.advanceTimersByTimeAsync(1);
     expect(await answer).toEqual({ kind: 'unclear' });
-    expect(page.discarded).toBe(1);
     // If the page never loaded, nothing was sent.
     page.loads = null;
     expect(await submitted()).toMatchObject({ kind: 'refused' });
+  });
+
+  it('may have printed if the page crashes during the print, so that the next print is a copy', async () => {
+    page.answer = 'hangs';
+    const answer = spooler.submit(job);
+    await vi.advanceTimersByTimeAsync(1);
+    page.crash();
+    expect(await answer).toEqual({ kind: 'unclear' });
+    expect(page.printed).toHaveLength(1);
   });
 
   it('have a new default within a minute after it was changed in Windows', async () => {
@@ -158,7 +165,6 @@ describe('printers of a system without CUPS', () => {
     const asked = spooler.printers();
     await vi.advanceTimersByTimeAsync(10_000);
     expect(await asked).toBeNull();
-    expect(page.discarded).toBe(1);
   });
 
   it("know no jobs, and can't cancel any", async () => {

@@ -1,16 +1,14 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { PrinterInfo, WebContents, WebContentsPrintOptions } from 'electron';
 import type { Paper, PrinterView } from '../../shared/printing';
-import { said } from '../../shared/said';
+import { said, Told } from '../../shared/said';
+import { TimeoutError } from '../../shared/timeout';
+import { runCommand } from '../childProcess';
 import type { SpooledState, Spooler, Submission, Submitted } from '../printing';
 import { documentUrl } from './pageHtml';
 
-/** The page that prints. */
+/** The page that prints: see `HiddenPage`. */
 export interface PrintingPage {
-  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>): Promise<T>;
-  /** Closes the page with whatever hangs in it. */
-  discard(): void;
+  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T>;
 }
 
 /** The list of printers is cached for this time, because the system asks every printer on the network. */
@@ -66,25 +64,22 @@ export class SystemSpooler implements Spooler {
     const printed = this.printer.use(async (contents) => {
       await contents.loadURL(documentUrl(new TextDecoder().decode(document), name));
       return new Promise<Submitted>((resolve) => {
-        given = true;
         contents.print(optionsFor(printer, paper), (success, failureReason) => {
           if (success) resolve({ kind: 'taken' });
           else resolve(BEFORE_PRINTING.has(failureReason) ? { kind: 'refused', detail: failureReason } : { kind: 'unclear' });
         });
+        // Invalid settings throw before anything is sent.
+        given = true;
       });
+    }, PRINT_MS);
+    return printed.catch((error: Error): Submitted => {
+      // After a timeout or a crash the page may still come out. A refusal would make the next print a second original.
+      if (given) return { kind: 'unclear' };
+      return {
+        kind: 'refused',
+        detail: error instanceof TimeoutError || error instanceof Told ? said('page_not_ready', name) : error.message,
+      };
     });
-    const late = after(PRINT_MS);
-    try {
-      const answer = await Promise.race([printed, late.passed]);
-      if (answer !== null) return answer;
-      this.printer.discard();
-      return given ? { kind: 'unclear' } : { kind: 'refused', detail: said('page_not_ready', name) };
-    } catch (error) {
-      // Invalid settings throw before anything is sent, and a page that does not load sends nothing.
-      return { kind: 'refused', detail: (error as Error).message };
-    } finally {
-      late.stop();
-    }
   }
 
   /** Unknown: a page may have been printed or not. */
@@ -96,14 +91,8 @@ export class SystemSpooler implements Spooler {
   async cancel(): Promise<void> {}
 
   private async list(): Promise<readonly PrinterView[] | null> {
-    const late = after(PRINTERS_MS);
-    const listed = this.lister.use((contents) => contents.getPrintersAsync());
     try {
-      const found = await Promise.race([listed, late.passed]);
-      if (found === null) {
-        this.lister.discard();
-        return null;
-      }
+      const found = await this.lister.use((contents) => contents.getPrintersAsync(), PRINTERS_MS);
       if (this.now() - this.defaultAskedAt >= DEFAULT_FRESH_MS) {
         this.defaultAskedAt = this.now();
         this.defaultPrinter = await this.askDefault();
@@ -113,8 +102,6 @@ export class SystemSpooler implements Spooler {
       return printers;
     } catch {
       return null;
-    } finally {
-      late.stop();
     }
   }
 }
@@ -138,17 +125,8 @@ function viewOf({ name, displayName }: PrinterInfo, defaultPrinter: string | nul
 /** The default printer of Windows, which Electron no longer tells since version 36; null if there is none. */
 async function defaultOfWindows(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
-  const asked = promisify(execFile)('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], { timeout: PRINTERS_MS });
-  return asked.then(
-    ({ stdout }) => stdout.trim() || null,
+  return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], PRINTERS_MS).then(
+    (name) => name.trim() || null,
     () => null,
   );
-}
-
-function after(ms: number): { readonly passed: Promise<null>; readonly stop: () => void } {
-  let timer: NodeJS.Timeout | undefined;
-  const passed = new Promise<null>((resolve) => {
-    timer = setTimeout(() => resolve(null), ms);
-  });
-  return { passed, stop: () => clearTimeout(timer) };
 }

@@ -3,6 +3,7 @@ import { switchValue } from './commandLine';
 import { BrowserWindow, workArea } from './electron';
 import { columnBounds, zoomFor } from './layout';
 import { PAGE_URL } from './pages';
+import { keepPageLoaded } from './pageWatchdog';
 import { PAGE_PREFERENCES } from './security';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
@@ -53,18 +54,6 @@ export function createWindow(title: string, isLeaving: () => boolean, locked: bo
     if (locked) event.preventDefault();
     else process.kill(process.pid, 'SIGKILL');
   });
-  // If the page crashes, the kiosk continues and gets a new page.
-  window.webContents.on('render-process-gone', (_event, { reason }) => {
-    log(`the page crashed (${reason}); loading it again`);
-    window.webContents.reload();
-  });
-  // Chromium does not ask before it opens `about:blank`, so load the kiosk's page again.
-  window.webContents.on('did-navigate', (_event, address) => {
-    if (address === PAGE_URL) return;
-    log(`the page changed to ${address}; loading the kiosk's page again`);
-    void window.loadURL(PAGE_URL);
-  });
-  window.on('unresponsive', () => log('the page does not respond'));
-  void window.loadURL(PAGE_URL);
+  keepPageLoaded(window, PAGE_URL, log);
   return window;
 }

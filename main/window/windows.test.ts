@@ -16,6 +16,15 @@ import { createWindow } from './window';
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
 vi.mock('./supervisor', () => ({ isSupervised: () => true }));
 
+// The profile's folder can be written.
+vi.mock('node:fs', async (original) => ({
+  ...(await original<object>()),
+  mkdirSync: vi.fn(),
+  mkdtempSync: () => 'probe',
+  writeFileSync: vi.fn(),
+  rmSync: vi.fn(),
+}));
+
 const KIOSK = { folder: '/data/kiosk-1', title: 'Kiosk 1', locked: false };
 const REFUSED = { ok: false, error: said('foreign_page') };
 type AssistantRequest = keyof typeof ASSISTANT_CASES;
@@ -72,7 +81,7 @@ it('every window has the common web preferences and the preload script; a hidden
     () => undefined,
   );
   await assistant();
-  await new HiddenPage().use(async () => undefined);
+  await new HiddenPage().use(async () => undefined, 1_000);
   expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([
     { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
     { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
@@ -163,6 +172,13 @@ describe("the kiosk's window", () => {
 });
 
 describe('the assistant of the first start', () => {
+  it('is loaded again after a crash', async () => {
+    const window = await assistant();
+    const load = vi.spyOn(window, 'loadURL');
+    window.webContents.emit('render-process-gone', {}, { reason: 'oom' });
+    await vi.waitFor(() => expect(load).toHaveBeenCalledWith(ASSISTANT_URL));
+  });
+
   it('runs once at a time', async () => {
     world.first = false;
     expect(await runAssistant(() => undefined)).toBeNull();

@@ -315,6 +315,8 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   queue_unwritable: (folder, code) =>
     `die Druckwarteschlange in ${folder} lässt sich nicht schreiben (${code}); Speicherplatz freigeben und erneut drucken`,
   spooler_silent: (detail) => `der Druckdienst antwortet nicht; ${toldBySystem(detail)}`,
+  pdf_failed: () => 'das PDF ließ sich nicht erstellen; erneut versuchen',
+  print_page_crashed: () => 'der Prozess, der die Seiten vorbereitet, ist abgestürzt; erneut drucken',
   page_not_ready: (name) => `die Seite ${name} ließ sich nicht vorbereiten; erneut drucken`,
 
   file_failed: (work, file, code) =>

@@ -15,7 +15,11 @@ export class FakeWindow extends EventEmitter {
   constructor(readonly options: { readonly webPreferences: Readonly<Record<string, unknown>> }) {
     super();
     const contents = { mainFrame: { url: 'about:blank' }, getURL: () => contents.mainFrame.url, loadURL: async () => undefined };
-    this.webContents = Object.assign(new EventEmitter(), contents);
+    this.webContents = Object.assign(new EventEmitter(), contents, {
+      isDestroyed: () => this.destroyed,
+      isLoadingMainFrame: () => false,
+      getOSProcessId: () => 0,
+    });
     world.windows.push(this);
   }
 

@@ -1,0 +1,133 @@
+import { once } from 'node:events';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { PrivateMounts } from '../main/kiosk/testing/mounts';
+import { openAlone } from './clerk';
+import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './cluster';
+import { launch } from './launch';
+import { readPages } from './paper';
+
+/** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
+
+const LIMIT_MS = 10_000;
+const ELECTRON = onlyInElectron("it is about Electron's own processes");
+type App = KioskWindow['app'];
+
+const test = base.extend<{ pause: (pid: number) => void }>({
+  /** Stops a process until the end of the test. */
+  pause: async ({ one: _ }, use) => {
+    const paused: number[] = [];
+    await use((pid) => {
+      paused.push(pid);
+      process.kill(pid, 'SIGSTOP');
+    });
+    await Promise.allSettled(paused.map(async (pid) => process.kill(pid, 'SIGCONT')));
+  },
+});
+test.skip(process.platform !== 'linux', 'these tests need the signals and the /proc of Linux');
+
+async function pagePid(app: App, visible: boolean): Promise<number> {
+  const pid = await app.evaluate(
+    ({ BrowserWindow }, wanted) =>
+      BrowserWindow.getAllWindows()
+        .find((window) => window.isVisible() === wanted)!
+        .webContents.getOSProcessId(),
+    visible,
+  );
+  expect(pid).toBeGreaterThan(0);
+  return pid;
+}
+
+/** Runs a script in the visible page, which Playwright no longer controls after a crash. Null if the page does not respond. */
+function runInPage(app: App, script: string): Promise<unknown> {
+  return app
+    .evaluate(({ BrowserWindow }, code) => {
+      const window = BrowserWindow.getAllWindows().find((one) => one.isVisible());
+      return Promise.race([
+        window?.webContents.mainFrame.executeJavaScript(code),
+        new Promise((resolve) => setTimeout(resolve, 200, null)),
+      ]);
+    }, script)
+    .catch(() => null);
+}
+
+async function descendants(pid: number): Promise<number[]> {
+  const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
+  const lists = await Promise.all(threads.map((thread) => readFile(`/proc/${pid}/task/${thread}/children`, 'utf8').catch(() => '')));
+  const children = (lists.join(' ').match(/\d+/g) ?? []).map(Number);
+  return [...children, ...(await Promise.all(children.map(descendants))).flat()];
+}
+
+test('each ticket prints once although the print page is killed or hangs', ELECTRON, async ({ one, pause }) => {
+  const { app, page } = await openAlone(one);
+  const folder = path.join(one.dataFolder(1), 'tickets');
+  const files = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
+  const print = async (total: number) => {
+    await sell(page, 1);
+    await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
+    await expect.poll(files).toHaveLength(total);
+    await page.keyboard.press('Escape');
+  };
+  await print(1);
+  process.kill(await pagePid(app, false), 'SIGKILL');
+  await print(2);
+  pause(await pagePid(app, false));
+  await print(3);
+  const pages = await readPages((await files()).map((name) => path.join(folder, name)));
+  expect(pages.map(({ number, copy }) => `${number} copy ${copy}`).sort()).toEqual(['1 copy 0', '2 copy 0', '3 copy 0']);
+});
+
+test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON, async ({ one, pause }) => {
+  const { app, page } = await openAlone(one);
+  await page.getByRole('button', { name: '3', exact: true }).click();
+  const amount = () => runInPage(app, "document.querySelector('.till-amount')?.textContent");
+  await expect.poll(amount).toBe('$36.00');
+  for (const hang of [pause, () => runInPage(app, 'for (;;);')]) {
+    const pid = await pagePid(app, true);
+    await hang(pid);
+    await expect.poll(amount, { timeout: LIMIT_MS, intervals: [100] }).toBe('$36.00');
+    expect(await pagePid(app, true)).not.toBe(pid);
+  }
+});
+
+test('the kiosk ends within 10 s although a print and all its child processes hang', ELECTRON, async ({ one, pause }) => {
+  const { app, page, child } = await openAlone(one);
+  await sell(page, 1);
+  await expect(async () => pause(await pagePid(app, false))).toPass();
+  await page.getByRole('dialog').getByRole('button', { name: 'Print', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText('0 of 1 printed');
+  for (const pid of await descendants(child.pid!)) pause(pid);
+  child.kill('SIGTERM');
+  const [status, signal] = await once(child, 'exit', { signal: AbortSignal.timeout(LIMIT_MS) });
+  // After either, systemd leaves the kiosk stopped.
+  expect([0, 'SIGALRM']).toContain(status ?? signal);
+});
+
+for (const [reason, options] of [
+  ['the disk is full', 'nr_inodes=1'],
+  ['the disk has become read-only', 'ro'],
+] as const) {
+  test(`a kiosk that can't start shows that ${reason}, and sells once that is repaired`, ELECTRON, async ({ one }) => {
+    const mounts = await PrivateMounts.open();
+    if (typeof mounts === 'string') return test.skip(true, mounts);
+    const disk = path.join(one.folder, 'disk');
+    let app: App | undefined;
+    try {
+      await mkdir(disk);
+      await mounts.run('mount -t tmpfs -o $2 none $1', disk, options);
+      const program = unpackedProgram();
+      const executablePath = path.join(one.folder, 'electron');
+      const command = mounts.inside([program.executablePath]).map((word) => `'${word}'`);
+      await writeFile(executablePath, `#!/bin/sh\nexec ${command.join(' ')} "$@" > /dev/full\n`, { mode: 0o700 });
+      const args = [...program.args, '1', '--site', one.site, '--data', path.join(disk, 'data')];
+      app = await launch({ executablePath, args, env: { ...process.env, TMPDIR: disk } as Record<string, string> });
+      const page = await app.firstWindow();
+      await expect(page.getByText(reason)).toBeVisible({ timeout: START_MS });
+      await mounts.run('mount -o remount,rw,nr_inodes=10000 $1', disk);
+      await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+    } finally {
+      app?.process().kill('SIGKILL');
+      await mounts.close();
+    }
+  });
+}

@@ -1,0 +1,67 @@
+import { EventEmitter } from 'node:events';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { keepPageLoaded } from './pageWatchdog';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.spyOn(process, 'kill').mockReturnValue(true);
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+/** A watched page whose state the test sets. @param failure the event with which each load fails */
+function watchedPage(failure?: readonly [string, ...unknown[]]) {
+  const page = { responds: true, loading: false, closed: false, pid: 77, loads: 0 };
+  const isDestroyed = () => page.closed;
+  const webContents = Object.assign(new EventEmitter(), {
+    isDestroyed,
+    isLoadingMainFrame: () => page.loading,
+    getOSProcessId: () => page.pid,
+    mainFrame: { executeJavaScript: () => new Promise((resolve) => page.responds && resolve(0)) },
+  });
+  const loadURL = async () => {
+    page.loads += 1;
+    if (failure === undefined) return;
+    webContents.emit(...failure);
+    throw new Error('ERR_FAILED');
+  };
+  keepPageLoaded({ webContents, isDestroyed, loadURL } as never, 'app://kiosk/', () => undefined);
+  return page;
+}
+
+it.each([
+  [6_000, false],
+  [20_000, true],
+])('leaves a healthy page alone, and kills one that is silent for %i ms (loading: %s)', async (limitMs, loading) => {
+  const page = watchedPage();
+  await vi.advanceTimersByTimeAsync(60_000);
+  Object.assign(page, { responds: false, loading });
+  await vi.advanceTimersByTimeAsync(limitMs - 1);
+  expect(process.kill).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1);
+  expect(process.kill).toHaveBeenCalledExactlyOnceWith(77, 'SIGKILL');
+});
+
+it('reloads a page without a process, and never signals process 0', async () => {
+  const page = Object.assign(watchedPage(), { responds: false, pid: 0 });
+  await vi.advanceTimersByTimeAsync(7_000);
+  expect(page.loads).toBe(2);
+  expect(process.kill).not.toHaveBeenCalled();
+});
+
+it.each<[string, ...unknown[]]>([
+  ['render-process-gone', {}, { reason: 'oom' }],
+  ['did-fail-load', {}, -6, 'ERR_FILE_NOT_FOUND', 'app://kiosk/', true],
+  ['did-navigate', {}, 'about:blank'],
+])('reloads at once after %s, then every 5 s until the window is closed', async (...failure) => {
+  const page = watchedPage(failure);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(page.loads).toBe(2);
+  await vi.advanceTimersByTimeAsync(51_000);
+  expect(page.loads).toBe(12);
+  page.closed = true;
+  await vi.runAllTimersAsync();
+  expect(page.loads).toBe(12);
+});

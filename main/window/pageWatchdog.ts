@@ -1,0 +1,77 @@
+import type { BrowserWindow, WebContents } from 'electron';
+
+const PING_MS = 1_000;
+/** A page counts as hung after this many pings without a response. One that is loading gets longer, because a cold disk is slow. */
+const MISSED_PINGS_MAX = 6;
+const MISSED_PINGS_MAX_LOADING = 20;
+/** The least time between two reloads, so that a page that keeps crashing leaves the processor to the kiosk. */
+const RELOAD_INTERVAL_MS = 5_000;
+/** Chromium's error number for a load that was cancelled or replaced by another. */
+const ABORTED = -3;
+
+/** Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. */
+export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: string) => void): void {
+  const contents = window.webContents;
+  let missedPings = 0;
+  let reloadedAt = Number.NEGATIVE_INFINITY;
+  let pendingReload: NodeJS.Timeout | undefined;
+  const load = () => {
+    missedPings = 0;
+    // A failure also arrives as one of the events below.
+    if (!window.isDestroyed()) window.loadURL(url).catch(() => undefined);
+  };
+  const reload = (why: string) => {
+    if (pendingReload !== undefined) return;
+    log(`the page ${why}; loading it again`);
+    const delayMs = Math.max(0, reloadedAt + RELOAD_INTERVAL_MS - performance.now());
+    pendingReload = setTimeout(() => {
+      pendingReload = undefined;
+      reloadedAt = performance.now();
+      load();
+    }, delayMs);
+  };
+  contents.on('render-process-gone', (_event, { reason }) => reload(`crashed (${reason})`));
+  contents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
+    if (isMainFrame && code !== ABORTED) reload(`failed to load (${description})`);
+  });
+  // Chromium does not ask before it opens `about:blank`.
+  contents.on('did-navigate', (_event, address) => {
+    if (address !== url) reload(`changed to ${address}`);
+  });
+
+  // Electron's `unresponsive` event needs input, and comes too late. Pings are counted rather than timed, so that the page is not blamed
+  // for time in which this process was busy or the machine was asleep.
+  const ping = async () => {
+    // Unlike the method of WebContents, this one does not wait for the end of a load.
+    await contents.mainFrame.executeJavaScript('0');
+    missedPings = 0;
+  };
+  contents.on('did-stop-loading', () => {
+    missedPings = 0;
+  });
+  const pinger = setInterval(() => {
+    if (window.isDestroyed() || contents.isDestroyed()) return clearInterval(pinger);
+    if (pendingReload !== undefined) return;
+    missedPings += 1;
+    if (missedPings < (contents.isLoadingMainFrame() ? MISSED_PINGS_MAX_LOADING : MISSED_PINGS_MAX)) ping().catch(() => undefined);
+    else if (killPage(contents)) {
+      missedPings = 0;
+      log('the page does not respond; killed its process');
+    } else reload('has no process');
+  }, PING_MS);
+  load();
+}
+
+/**
+ * Kills the process of a page, and returns whether it had one. `forcefullyCrashRenderer` is not enough: on Linux it asks the process to
+ * crash, which a stopped process can't do.
+ */
+export function killPage(contents: WebContents): boolean {
+  const pid = contents.getOSProcessId();
+  try {
+    // A page without a process has the id 0, which `kill` takes for the whole process group.
+    return pid > 0 && process.kill(pid, 'SIGKILL');
+  } catch {
+    return false;
+  }
+}

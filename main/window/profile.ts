@@ -1,0 +1,35 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { log } from '../kiosk/failStop';
+import { app } from './electron';
+
+/**
+ * Makes `folder` Chromium's profile and locks it. Call it before Chromium writes anything. Returns false if another process has the lock.
+ *
+ * Electron also refuses the lock if it can't write the lock's files, which are in the profile and in the temporary folder. The window then
+ * opens without the lock, so that it can say what is wrong with the disk. This is safe because the data folder has a lock of its own.
+ */
+export function claimProfile(folder: string): boolean {
+  app.setPath('userData', folder);
+  if (app.requestSingleInstanceLock()) return true;
+  for (const needed of [folder, os.tmpdir()]) {
+    try {
+      tryWriting(needed);
+    } catch (error) {
+      log(`the window opens without its lock, because it can't write to ${needed}: ${(error as Error).message}`);
+      return true;
+    }
+  }
+  return false;
+}
+
+function tryWriting(folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const probe = mkdtempSync(path.join(folder, 'probe-'));
+  try {
+    writeFileSync(path.join(probe, 'file'), Buffer.alloc(4_096));
+  } finally {
+    rmSync(probe, { recursive: true, force: true });
+  }
+}
