@@ -3,7 +3,7 @@ import { RESERVES_VERSION } from '../../shared/constants';
 import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/reserves';
 import type { Command } from '../../shared/values';
 import type { Millis } from '../paxos';
-import { numbersIn, reserveOfSale } from '../tickets';
+import { reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';
 import type { ReserveParts } from './reserveParts';
 
@@ -29,6 +29,8 @@ export class Borrower {
   private asked: Command | null = null;
   private counter = 0;
   private ledSince: Millis | null = null;
+  /** The last reserve that this run has borrowed, and the fair shares at that time. */
+  private borrowed: { readonly reserve: string | null; readonly fairShares: string } | null = null;
 
   constructor(
     private readonly parts: ReserveParts,
@@ -41,6 +43,7 @@ export class Borrower {
     // This run asked for the reserve, so no earlier run can have sold from it.
     if (result.ok && result.op === 'lend' && result.reserve !== null && this.writer.ledger.isLost(result.reserve))
       this.writer.write({ t: 'resumed', reserve: result.reserve });
+    if (result.ok && result.op === 'lend') this.borrowed = { reserve: result.reserve, fairShares: this.fairShares };
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
     for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.writer.ledger.skip(sale);
     const { reserve } = command;
@@ -93,8 +96,10 @@ export class Borrower {
     if (ledger.isClosed(reserve)) {
       const sales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
       const isEmpty = held?.id === reserve && held.items.every((item) => item.tickets.length === 0);
-      const mayEnd = !ledger.isLost(reserve) || this.parts.rules.mayEndLost(isEmpty);
+      // The next reserve under this certificate would be written off too, and so on until the pool is empty. So this one is not ended.
+      const isStolen = held?.state === 'stolen' && held.certificate === config.certificate();
       // A lost reserve waits for the operator's write-off.
+      const mayEnd = !isStolen && (!ledger.isLost(reserve) || this.parts.rules.mayEndLost(isEmpty));
       if (!mayEnd && sales.length === 0) return null;
       return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: mayEnd && sales.length <= REPORTED_MAX };
     }
@@ -121,16 +126,22 @@ export class Borrower {
   }
 
   /**
-   * Compares a reserve with the share that this kiosk would get now. It is large above `keep` or twice the share, so always after a
-   * recall. It is small below half the share, or below `keep` if the pool has enough for that.
+   * The size of a reserve counts only if the fair shares have changed since it was lent. Lending and settling do not change them, so
+   * kiosks can't keep each other renewing their reserves. See "An idle site writes nothing" in docs/reserves.md.
    */
   private sizeOf(held: Reserve): 'large' | 'small' | 'right' {
-    const { reserves, programme, now } = this.parts.tickets();
-    const shares = reserves.shares(held.kiosk, now, held);
-    const keep = (event: string) => programme.get(event)!.spec.keep ?? 0;
-    const isLarge = held.items.some(({ event, tickets }) => tickets.length > Math.min(keep(event), 2 * (shares.get(event) ?? 0)));
-    if (isLarge || shares.size === 0 || held.state !== 'open') return 'large';
-    const isSmall = [...shares].some(([event, share]) => numbersIn(held, event).length < (share === keep(event) ? share : share / 2));
-    return isSmall ? 'small' : 'right';
+    const { reserves, now } = this.parts.tickets();
+    if (reserves.mustReturn(held, now)) return 'large';
+    const isUnchanged = this.borrowed?.reserve === held.id && this.borrowed.fairShares === this.fairShares;
+    return isUnchanged ? 'right' : reserves.sizeOf(held, this.members, now);
+  }
+
+  private get fairShares(): string {
+    const { reserves, now } = this.parts.tickets();
+    return reserves.fairShares(this.members, now).join();
+  }
+
+  private get members(): number {
+    return this.parts.tickets().memberships.at(-1)!.members.length;
   }
 }

@@ -113,6 +113,8 @@ export class SimulatedKiosk {
   stopped: string | null = null;
   /** The last slot that it reported as applied. */
   applied: Slot = 0;
+  /** When it last began to write to its disk, in simulated ms. */
+  wroteAt = 0;
   private application = new Tickets();
   /** False after its folder was lost: such a kiosk must not found a site. */
   private mayFound = true;
@@ -325,6 +327,7 @@ export class SimulatedKiosk {
   }
 
   private carryOut(effect: Effect): void {
+    if (effect.type === 'append' || effect.type === 'record' || effect.type === 'save') this.wroteAt = this.ports.now();
     switch (effect.type) {
       case 'append':
         this.append(effect);

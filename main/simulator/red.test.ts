@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { JournalRecord } from '../../shared/journal';
 import type { EngineRules } from '../engine';
-import type { Tickets } from '../tickets';
+import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
 import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage } from './scenarios/bench';
 import { loseCounter } from './scenarios/lostCounter';
@@ -302,6 +302,18 @@ const RESERVE_REDS: readonly Red[] = [
     caughtBy: /recall:/,
   },
   {
+    name: 'renews its reserve whenever another kiosk has changed its shares',
+    variant: {
+      spoil: ({ reserves }) => {
+        const { mustReturn } = reserves;
+        reserves.mustReturn = (held, now) =>
+          mustReturn.call(reserves, held, now) ||
+          [...reserves.shares(held.kiosk, now, held)].some(([event, share]) => numbersIn(held, event).length !== share);
+      },
+    },
+    caughtBy: /idle:/,
+  },
+  {
     name: 'forgets its print claims on restart',
     variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'page') },
     faults: { otherRequestChance: 1, crashRate: 1 },
@@ -326,14 +338,14 @@ function tablesOf(tickets: Tickets): Tables {
   return tickets as unknown as Tables;
 }
 
-function caught(red: Omit<Red, 'name' | 'caughtBy'>): { seed: number; message: string } | null {
+function caught(red: Omit<Red, 'name' | 'caughtBy'>, caughtBy: RegExp): { seed: number; message: string } | null {
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     try {
       randomRun({ seed, kiosks: SIZES[seed % SIZES.length]!, ...red });
     } catch (error) {
       const { message } = error as Error;
-      // A broken rule may also keep the site from converging. That alone does not count.
-      if (!message.startsWith('liveness:')) return { seed, message };
+      // A broken rule may also keep the site from converging or coming to rest. That alone does not count.
+      if (!message.startsWith('liveness:') && (!message.startsWith('idle:') || caughtBy.test(message))) return { seed, message };
     }
   }
   return null;
@@ -344,7 +356,7 @@ describe('red variants', () => {
     '$name: caught',
     { timeout: 300_000 },
     ({ name: _, caughtBy, ...red }) => {
-      const found = caught(red);
+      const found = caught(red, caughtBy);
       expect(found, `not caught in ${SEEDS} seeds`).not.toBeNull();
       expect(found!.message).toMatch(caughtBy);
       console.log(`caught with seed ${found!.seed}: ${found!.message.slice(0, 140)}`);

@@ -97,12 +97,12 @@ export class ReserveChecker {
   /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. */
   checkPools({ programme }: Tickets): void {
     if (this.newest.size === 0) return;
+    const lentNumbers = numbersByEvent(this.lent.keys());
+    const soldNumbers = numbersByEvent(this.owners.keys());
     for (const pool of programme.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
-      const numbers = (tickets: Map<string, string>) =>
-        [...tickets.keys()].flatMap((ticket) => (ticket.startsWith(`${spec.id} `) ? [Number(ticket.split(' ')[1])] : []));
-      const away = numbers(this.lent);
-      const taken = [...away, ...numbers(this.owners)];
+      const away = lentNumbers.get(spec.id) ?? [];
+      const taken = [...away, ...(soldNumbers.get(spec.id) ?? [])];
       const areApart =
         new Set(taken).size === taken.length && !taken.some((n) => free.some(([first, count]) => n >= first && n < first + count));
       demand(areApart, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
@@ -184,4 +184,15 @@ export class ReserveChecker {
       demand(this.lent.delete(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was not lent`);
     }
   }
+}
+
+function numbersByEvent(tickets: Iterable<string>): ReadonlyMap<string, readonly number[]> {
+  const numbers = new Map<string, number[]>();
+  for (const ticket of tickets) {
+    const space = ticket.indexOf(' ');
+    const event = ticket.slice(0, space);
+    if (!numbers.has(event)) numbers.set(event, []);
+    numbers.get(event)!.push(Number(ticket.slice(space + 1)));
+  }
+  return numbers;
 }

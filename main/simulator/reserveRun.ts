@@ -1,6 +1,7 @@
-import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { MAX_KEEP, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { commandsOf } from '../../shared/values';
 import { Ledger, numbersIn } from '../tickets';
+import { checkIdle } from './idle';
 import type { Random } from './random';
 import type { Asked, Site } from './site';
 import { demand } from './violation';
@@ -13,6 +14,8 @@ const ALONE_MS = { min: 1_500, max: 5_000 };
 const LIVENESS_MS = 60_000;
 /** A recall takes at most this long on a good network. A kiosk that does not answer is awaited for that long again. */
 const RECALL_MS = 1_000;
+
+const MAX_EVENTS = 40;
 
 export const KEEPS = [1, 3, 10, 10, 60];
 
@@ -120,12 +123,7 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
     LIVENESS_MS,
   );
   answers(site, [site.submit(at, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
-  const isAtRest = () => {
-    const before = commands.length;
-    site.run(3 * RECALL_MS);
-    return commands.length === before;
-  };
-  demand(site.until(isAtRest, LIVENESS_MS), 'at rest', 'reserves are lent and settled again and again');
+  checkIdle(site);
 
   const away = () =>
     site.kiosk(at).tickets.reserves.open.flatMap((reserve) => (living.has(reserve.incarnation) ? [] : numbersIn(reserve, 'demo'))).length;
@@ -138,6 +136,35 @@ export function checkReserves(site: Site, random: Random, running: readonly numb
   }
   // A hold may end meanwhile, so this one may be sold or refused. Either way it must not wait for lost kiosks.
   answers(site, [site.buy(at, 1)], 2 * RECALL_MS);
+}
+
+/** Adds up to 40 events. Then cuts off some kiosks, and sells or closes some events. The site has to come to rest both times. */
+export function checkManyEvents(site: Site, random: Random): void {
+  const running = [...site.kiosks.keys()].filter((id) => site.kiosk(id).alive);
+  const at = random.pick(running);
+  const events = Array.from({ length: random.int(1, MAX_EVENTS) }, (_, index) => `event${index}`);
+  const largest = random.pick([20, 120, 1_000]);
+  const keep = random.pick([...KEEPS, 100, MAX_KEEP]);
+  for (const event of events) createEvent(site, at, event, random.int(largest / 4, largest), keep);
+  checkIdle(site);
+
+  const away = running.filter((id) => id !== at && random.chance(0.3));
+  site.split(
+    away,
+    running.filter((id) => !away.includes(id)),
+  );
+  for (const event of events) {
+    const n = random.int(1, Math.min(largest, MAX_TICKETS_PER_BUY));
+    if (random.chance(0.3)) site.submit(at, { op: 'buy', items: [{ event, category: 'adult', n }] });
+    if (random.chance(0.1)) site.submit(at, { op: 'event', action: { kind: 'close', event } });
+  }
+  checkIdle(site);
+}
+
+/** Asks kiosk `at` to create an event with one category, `adult`. */
+export function createEvent(site: Site, at: number, id: string, capacity: number, keep: number): void {
+  const event = { id, name: id, capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
+  site.submit(at, { op: 'event', action: { kind: 'create', event } });
 }
 
 function answers(site: Site, asked: readonly Asked[], withinMs: number): void {

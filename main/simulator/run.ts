@@ -1,10 +1,11 @@
 import { ALPHA, PAGE_BYTES } from '../../shared/constants';
 import type { EngineRules } from '../engine';
 import { type Faults, swarm } from './faults';
+import { checkIdle } from './idle';
 import type { Variant } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
-import { checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtLoneKiosk } from './reserveRun';
+import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtLoneKiosk } from './reserveRun';
 import { type Asked, Site } from './site';
 
 /** Simulated time of the phase with faults, and of the one without. */
@@ -94,6 +95,8 @@ export function randomRun(options: RunOptions): RunResult {
   const left = converge(site, random, ids);
   if (options.reserves) checkReserves(site, random, left);
   if (random.chance(0.15)) recover(site, random, ids, left);
+  checkIdle(site);
+  if (options.reserves) checkManyEvents(site, random);
   return {
     seed: options.seed,
     steps: site.steps,

@@ -101,7 +101,7 @@ export class Site {
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
   readonly messageCounts = new Map<string, number>();
-  /** The kiosks whose certificates the site file revokes. */
+  /** The kiosks whose certificates are revoked in the site files of all other kiosks. */
   readonly revoked = new Set<KioskId>();
   /** Called after a kiosk has applied an entry. */
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
@@ -433,7 +433,7 @@ export class Site {
       locality: { ...LOCALITY, currency: 'CHF' },
       supports: options.supports?.get(id) ?? (keep === undefined ? 1 : RESERVES_VERSION),
       certificate: () => String(id),
-      isRevoked: (certificate) => this.revoked.has(Number(certificate)),
+      isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
       maySellAlone: () => true,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,

@@ -115,6 +115,11 @@ export class Pool {
     return Math.min(this.spec.keep ?? 0, Math.floor((this.available + returned) / SHARES));
   }
 
+  /** How many numbers each of these kiosks would hold if all held the same. Lending and settling do not change it. */
+  fairShare(kiosks: number, now: number): number {
+    return Math.min(this.share(this.lent, now), Math.floor(this.left / (SHARES + kiosks - 1)));
+  }
+
   /** Lends nothing for a while, or until more tickets are left. Otherwise numbers would be lent again before the buyer gets them. */
   recall(now: number): void {
     this.recalled = { left: this.left, at: now };

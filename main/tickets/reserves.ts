@@ -95,14 +95,47 @@ export class Reserves {
   shares(kiosk: KioskId, now: number, returned?: Reserve): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
-    const kept = this.programme.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
     let room = MAX_RESERVE;
-    for (const { id } of byDate(kept, now)) {
+    for (const id of this.keptEvents(now)) {
       const n = Math.min(room, this.pool(id).share(numbersIn(returned, id).length, now));
       if (n > 0) shares.set(id, n);
       room -= n;
     }
     return shares;
+  }
+
+  /** The fair share of each event that has reserves, the next event first. Lending and settling do not change the result. */
+  fairShares(kiosks: number, now: number): readonly (readonly [event: string, share: number])[] {
+    return this.keptEvents(now).map((id) => [id, this.pool(id).fairShare(kiosks, now)]);
+  }
+
+  /**
+   * Whether a reserve has to come back: it is written off, its kiosk is leaving, or it has more than `keep` of an event, or any of an
+   * event that lends nothing now. No `lend` can make this true, because a `lend` leaves at least seven numbers in the pool.
+   */
+  mustReturn(held: Reserve, now: number): boolean {
+    if (held.state !== 'open' || this.shares(held.kiosk, now, held).size === 0) return true;
+    return held.items.some(({ event, tickets: { length } }) => {
+      const pool = this.pool(event);
+      return length > 0 && (length > (pool.spec.keep ?? 0) || pool.share(length, now) === 0);
+    });
+  }
+
+  /**
+   * A reserve is large if it has more than twice what a pool would lend it now. It is small if it has less than half of its fair share,
+   * or less than `keep` although there is enough for all kiosks.
+   */
+  sizeOf(held: Reserve, kiosks: number, now: number): 'large' | 'small' | 'right' {
+    if (held.items.some(({ event, tickets }) => tickets.length > 2 * this.pool(event).share(tickets.length, now))) return 'large';
+    let room = MAX_RESERVE;
+    for (const [event, fairShare] of this.fairShares(kiosks, now)) {
+      const pool = this.pool(event);
+      const { length } = numbersIn(held, event);
+      const wanted = Math.min(room, fairShare, pool.share(length, now));
+      if (length < (wanted === pool.spec.keep ? wanted : wanted / 2)) return 'small';
+      room -= length;
+    }
+    return 'right';
   }
 
   lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
@@ -172,6 +205,11 @@ export class Reserves {
     item.tickets = item.tickets.filter((number) => !wanted(number));
     this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= taken.length;
     return taken;
+  }
+
+  private keptEvents(now: number): readonly string[] {
+    const kept = this.programme.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
+    return byDate(kept, now).map(({ id }) => id);
   }
 
   private borrower(kiosk: KioskId) {

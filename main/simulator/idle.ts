@@ -1,0 +1,25 @@
+import type { Site } from './site';
+import { demand } from './violation';
+
+/** A site is at rest after this long without a write. It is longer than a kiosk waits before it renews a reserve or saves a vote. */
+const REST_MS = 3_000;
+/** A site has this long, and this many slots per kiosk, to finish the work that its last clients caused. */
+const FINISH_MS = 60_000;
+const FINISH_SLOTS = 40;
+
+/**
+ * Runs the site without clients until no kiosk has written to its journal, its ledger or a snapshot for `restMs`.
+ * @throws an error that names the rule "idle" if the writes do not end
+ */
+export function checkIdle(site: Site, restMs = REST_MS): void {
+  const { now: startedAt, kiosks, checker } = site;
+  const firstSlot = checker.length;
+  const lastWrite = () => Math.max(startedAt, ...[...kiosks.values()].map(({ wroteAt }) => wroteAt));
+  const isAtRest = () => site.now - lastWrite() >= restMs;
+  site.until(() => isAtRest() || checker.length - firstSlot > FINISH_SLOTS * kiosks.size, FINISH_MS + restMs);
+  demand(
+    isAtRest(),
+    'idle',
+    `a site without clients still writes after ${checker.length - firstSlot} slots and ${Math.round(site.now - startedAt)} ms`,
+  );
+}

@@ -1,0 +1,69 @@
+import { describe, expect, it } from 'vitest';
+import { checkIdle } from '../idle';
+import { createEvent } from '../reserveRun';
+import type { Site } from '../site';
+import { ended, opened } from './harness';
+
+const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
+
+function season(founders: number, events: number, capacity: number, keep: number): Site {
+  const site = opened(1, { founders, capacity, keep });
+  checkIdle(site);
+  for (let index = 1; index < events; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
+  checkIdle(site);
+  return site;
+}
+
+describe('an idle site writes nothing', () => {
+  it.each([
+    [3, 12, 900, 100],
+    [5, 40, 300, 500],
+    [5, 40, 10, 3],
+    [9, 3, 100, 10],
+  ])('with %i kiosks and %i events of %i tickets, keep %i', (kiosks, events, capacity, keep) => {
+    const site = season(kiosks, events, capacity, keep);
+    expect(reserves(site).open.length).toBeGreaterThanOrEqual(3);
+    const { length } = site.checker;
+    site.crash(2);
+    site.start(2);
+    checkIdle(site, 5_000);
+    expect(site.checker.length).toBe(length);
+  });
+
+  it.each(['small', 'large'] as const)('even if every reserve is judged too %s', (size) => {
+    const site = opened(1, { keep: 10, variant: { spoil: (tickets) => Object.assign(tickets.reserves, { sizeOf: () => size }) } });
+    checkIdle(site);
+    createEvent(site, 1, 'second', 100, 10);
+    checkIdle(site);
+    expect(reserves(site).open.map(({ items }) => items.length)).toEqual([2, 2, 2]);
+  });
+
+  it('for longer than a recall lasts, while a kiosk is away', () => {
+    const site = season(3, 3, 100, 10);
+    site.crash(3);
+    expect(ended(site, site.buy(1, 95))).toMatchObject({ reason: 'not_enough' });
+    checkIdle(site, 70_000);
+  });
+
+  it('when no side has a majority, and a sale is not reported', () => {
+    const site = season(4, 3, 100, 10);
+    site.split([1, 2], [3, 4]);
+    expect(ended(site, site.buy(1))).toMatchObject({ unreported: true });
+    checkIdle(site, 20_000);
+  });
+
+  it('when a kiosk has not heard that its certificate is revoked', () => {
+    const site = season(3, 1, 1_000, 10);
+    site.revoked.add(3);
+    checkIdle(site);
+    expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ heldBack: 10 });
+  });
+});
+
+it('a sale does not make the kiosks renew full reserves', () => {
+  const site = season(3, 12, 900, 100);
+  const before = site.checker.reserves.commands.length;
+  for (let sale = 0; sale < 20; sale += 1) ended(site, site.buy(1, 10));
+  checkIdle(site);
+  expect(site.checker.reserves.commands).toHaveLength(before);
+});
