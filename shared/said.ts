@@ -326,6 +326,10 @@ export const ENGLISH = {
 
   // What a kiosk waits for. It continues by itself.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
+  own_certificate_revoked: (kiosk: KioskId) =>
+    `the certificate of kiosk ${kiosk} was revoked; give it a new one, and connect it to the other kiosks`,
+  fences_unreadable: (file: string) =>
+    `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: KioskId) =>
     `kiosk ${kiosk} runs twice, and the site uses the other machine; bring this one the files of its own kiosk, or end the other`,
   name_unknown: (kiosk: KioskId, host: string) =>

@@ -11,8 +11,8 @@ import { Recalls } from './recalls';
 import type { ReserveParts } from './reserveParts';
 import { Seller } from './seller';
 
-/** What a kiosk has to know after a power cut to sell alone: its reserve, the prices, the clerks and their drawers. */
-const NEEDED_ALONE: ReadonlySet<Command['op']> = new Set(['lend', 'event', 'clerk', 'shift']);
+/** What a kiosk has to know after a power cut to sell alone: its reserve and its membership, the prices, the clerks and their drawers. */
+const NEEDED_ALONE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
 /** This kiosk's part in the reserves (docs/reserves.md). It sees each event before the replica does, and each applied command. */
 export class Escrow {

@@ -176,8 +176,11 @@ it('two kiosks that were recovered separately never mix their logs', { timeout: 
   expect(await buy(1, 'first-one')).toMatchObject({ ok: true, tickets: [99] });
   expect(await buy(2, 'second-one')).toMatchObject({ ok: false, reason: 'faulty' });
   for (const kiosk of [1, 2]) expect(await status(kiosk)).toMatchObject({ connected: [], members: [kiosk] });
+  await Promise.all([site.end(2), site.end(1)]);
+  await site.start(2);
+  expect(await buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'recovered_twice' } });
   await site.end(2);
-  await site.start(2, undefined, ['--rejoin']);
+  await Promise.all([site.start(1), site.start(2, undefined, ['--rejoin'])]);
   await expect.poll(() => ask(1, { op: 'add_kiosk', kiosk: 2 }), POLL).toMatchObject({ ok: true, members: [1, 2] });
   expect(await buy(2, 'one-log')).toMatchObject({ ok: true, tickets: [98] });
 });

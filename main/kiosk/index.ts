@@ -12,7 +12,7 @@ import { Engine, type Event, type Stop } from '../engine';
 import type { ReplicaView } from '../paxos';
 import { dataFolder, witnessFolder } from '../site/folders';
 import { type Loaded, refused } from '../site/load';
-import type { Store } from '../storage';
+import { type FencesByKind, readFences, type Store, writeFences } from '../storage';
 import type { Actions } from './actions';
 import type { ClerkSession } from './clerkSession';
 import { clockWarning } from './clockWarning';
@@ -21,6 +21,7 @@ import type { PrintPort } from './commands/reprint';
 import { Driver, type DriverPorts } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
+import { Fences } from './fences';
 import { History } from './history';
 import { HistoryExchange } from './historyExchange';
 import { Links } from './links';
@@ -102,7 +103,7 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
     store = await openStore({ folder, witnesses: witnessFolder(), kiosk: id, uid: site.uid, rejoin }, log);
     options.onFolder(folder);
     for (const note of store.notes) log(note);
-    const kiosk = new Kiosk(options, files.value, folder, store);
+    const kiosk = new Kiosk(options, files.value, folder, store, await readFences(folder));
     options.onMade?.(kiosk);
     await kiosk.open();
     log(
@@ -126,6 +127,7 @@ class Kiosk implements RunningKiosk {
   private readonly history: History;
   private readonly engine: Engine;
   private readonly driver: Driver;
+  private readonly fences: Fences;
   private readonly salesGuard: SalesGuard;
   private readonly links: Links;
   private readonly historyExchange: HistoryExchange;
@@ -149,6 +151,7 @@ class Kiosk implements RunningKiosk {
     files: Files,
     readonly dataFolder: string,
     private readonly store: Store,
+    fences: FencesByKind,
   ) {
     const { log } = options;
     const { self } = files;
@@ -169,7 +172,7 @@ class Kiosk implements RunningKiosk {
     const persisted = store.takeState();
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
     this.history = new History(store.archive, { slot, hash }, onFault);
-    const maySellAlone = () => this.problem === null && this.links.removedFrom === null && !this.files.credentials.early;
+    const maySellAlone = () => this.problem === null && !this.fences.isFenced && !this.files.credentials.early;
     this.engine = new Engine(engineConfig(this.files, self, store, maySellAlone), persisted);
     this.driver = new Driver(this.engine, {
       now,
@@ -187,12 +190,23 @@ class Kiosk implements RunningKiosk {
       onFatal: (error) => this.fatal(error),
     });
     const { engine, history } = this;
+    this.fences = new Fences(fences, {
+      progress: () => this.replica,
+      isMember: () => engine.tickets.isMember(store.incarnation),
+      write: (changed) => writeFences(dataFolder, changed),
+      onSaved: () => {
+        this.salesGuard.review();
+        onChange();
+      },
+      onFault,
+    });
     this.salesGuard = new SalesGuard(
       {
         kiosk: self.id,
         dataFolder,
         engine,
         history,
+        fences: this.fences,
         isRunning: () => this.failure === null && this.leaving === null,
         holdBack: (on) => input({ type: 'hold-back', on }),
         log,
@@ -205,6 +219,7 @@ class Kiosk implements RunningKiosk {
       files: this.files,
       engine,
       salesGuard: this.salesGuard,
+      fences: this.fences,
       input,
       takes: (from, message) => this.historyExchange.onMessage(from, message),
       onChange,
@@ -338,6 +353,7 @@ class Kiosk implements RunningKiosk {
     await this.metrics?.close();
     await this.links.close();
     await this.history.flush();
+    await this.fences.flush();
     await this.store.close();
   }
 
@@ -369,6 +385,7 @@ class Kiosk implements RunningKiosk {
     if (this.engine.selling) {
       this.begun = true;
       this.salesGuard.opened();
+      this.fences.lift();
     }
     this.requests.settled();
     this.feed.changed();
@@ -483,7 +500,7 @@ class Kiosk implements RunningKiosk {
       addresses: links.addresses,
       printers: links.printers,
       awayMs: (kiosk) => links.awayMs(kiosk),
-      saidRemovedFrom: links.removedFrom,
+      saidRemovedFrom: this.fences.removedFrom,
       hindrance: links.hindrance,
       certificate: files.credentials.view,
       early: files.credentials.early,

@@ -1,4 +1,4 @@
-import type { KioskId, Slot } from '../../shared/ballot';
+import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { Hello, Message } from '../../shared/messages';
 import { type Said, said } from '../../shared/said';
@@ -7,9 +7,10 @@ import type { Command, Value } from '../../shared/values';
 import { APP_VERSION } from '../../shared/version';
 import type { Engine, Event } from '../engine';
 import type { LinkRefusal, Mesh, MeshOptions } from '../mesh';
-import type { Bundle } from '../site/load';
+import { type Bundle, serialOf } from '../site/load';
 import { Addresses, listenHost } from './addresses';
 import { ChosenPrinters } from './chosenPrinters';
+import type { Fences } from './fences';
 import { linkRefusal } from './linkRefusal';
 import type { Nearby } from './nearby';
 import type { SalesGuard } from './salesGuard';
@@ -22,6 +23,7 @@ export interface LinksPorts {
   readonly files: SiteFiles;
   readonly engine: Engine;
   readonly salesGuard: SalesGuard;
+  readonly fences: Fences;
   /** Gives an event to the engine. */
   readonly input: (event: Event) => void;
   /** Handles a message that is not for the engine; returns false if it is. */
@@ -43,7 +45,6 @@ export class Links {
   private readonly joining = new Set<KioskId>();
   /** When formerly linked kiosks were last heard, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
-  private removedAt: Slot | null = null;
   private isDouble = false;
 
   constructor(private readonly ports: LinksPorts) {
@@ -61,7 +62,7 @@ export class Links {
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
     const { Mesh } = await import('../mesh');
-    const { self, files, engine, salesGuard, input, onChange, log } = this.ports;
+    const { self, files, engine, salesGuard, fences, input, onChange, log } = this.ports;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.hello(),
@@ -72,10 +73,8 @@ export class Links {
         return linkRefusal(hello, self.id, salesGuard.logStatus, removedFrom) ?? this.duplicate(hello);
       },
       isRevoked: (serial) => files.isRevoked(serial),
-      onRemoved: (slot) => {
-        this.removedAt = slot;
-        onChange();
-      },
+      onRemoved: (removedFrom) => fences.raise('removed', { removedFrom }),
+      onRevoked: () => this.onRevoked(),
       onDouble: () => {
         this.isDouble = true;
         onChange();
@@ -92,7 +91,8 @@ export class Links {
         if (this.printers.onMessage(from.kiosk, message) || this.ports.takes(from.kiosk, message)) return;
         input({ type: 'message', from, message });
       },
-      onRefused: log,
+      // The sentence may tell of a fence, which has to be durable first.
+      onRefused: (sentence) => void fences.flush().then(() => log(sentence)),
     });
     // If the kiosk failed meanwhile, it stays up without links.
     if (this.closing !== null) await this.mesh.close();
@@ -106,13 +106,10 @@ export class Links {
 
   /** Why this kiosk can't reach the others, if known. */
   get hindrance(): Said | null {
-    const { files, self } = this.ports;
-    return files.credentials.hindrance ?? (this.isDouble ? said('runs_twice', self.id) : null) ?? this.mesh?.hindrance ?? null;
-  }
-
-  /** The slot at which this kiosk was removed from the site, as others say; null if none does. */
-  get removedFrom(): Slot | null {
-    return this.removedAt;
+    const { files, fences, self } = this.ports;
+    return (
+      files.credentials.hindrance ?? fences.reason ?? (this.isDouble ? said('runs_twice', self.id) : null) ?? this.mesh?.hindrance ?? null
+    );
   }
 
   /** Time since an unlinked kiosk was last heard; null for never. */
@@ -135,8 +132,10 @@ export class Links {
     this.mesh?.renew(bundle);
   }
 
-  /** Closes links with kiosks that were removed. Called regularly. */
+  /** Closes links with kiosks that were removed, and checks that this kiosk's certificate is not revoked. Called regularly. */
   review(): void {
+    const { files } = this.ports;
+    if (this.closing === null && files.isRevoked(serialOf(files.credentials.bundle.cert))) this.onRevoked();
     this.mesh?.reconsider();
   }
 
@@ -171,6 +170,11 @@ export class Links {
     return this.closing;
   }
 
+  private onRevoked(): void {
+    const { fences, self } = this.ports;
+    fences.raise('revoked', { reason: said('own_certificate_revoked', self.id) });
+  }
+
   private async end(): Promise<void> {
     if (this.finder !== null) clearTimeout(this.finder);
     await Promise.all([this.mesh?.close(), this.nearby?.close()]);
@@ -196,7 +200,6 @@ export class Links {
 
   private connected(hello: Hello): void {
     const { self, incarnation, salesGuard, input } = this.ports;
-    this.removedAt = null;
     this.isDouble = false;
     this.dial(this.addresses.fromHello(hello));
     salesGuard.onLinked(hello);

@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { BuyAnswer } from '../../shared/commands/buy';
@@ -138,5 +138,64 @@ describe('a reserve', { timeout: 180_000 }, () => {
       .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }), POLL)
       .toMatchObject({ said: { code: 'not_reported_by' } });
     expect((await level(site, [1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
+  });
+});
+
+describe('a kiosk that restarts without a network sells nothing', { timeout: 180_000 }, () => {
+  /** Kills all kiosks as soon as kiosk 3 gives this reason, and starts only kiosk 3 again. */
+  async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
+    await startThird();
+    await expect.poll(async () => (await status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
+    await Promise.all([3, 1, 2].map((kiosk) => site.end(kiosk)));
+    await startThird();
+    expect(await buy(3, 1, 'twice')).toMatchObject({ ok: false });
+    await expect.poll(async () => (await status(3)).notSelling, POLL).toMatch(reason);
+  }
+
+  async function expectToSellOfflineAgain(): Promise<void> {
+    await expect.poll(async () => (await status(3)).reserve, POLL).toMatchObject({ unreported: [], left: [{ n: 10 }] });
+    await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
+    await Promise.all([site.end(1), site.end(2)]);
+    await site.end(3, 'SIGTERM');
+    await start(3);
+    expect(await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
+  }
+
+  it('after it has heard of its removal, until it is added again', async () => {
+    await othersGoOn();
+    await site.insist(1, { op: 'change', change: 'remove', kiosk: 3 });
+    expect(await typed(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    await expectToRemember(/removed/);
+    expect(await status(3)).toMatchObject({ role: 'removed' });
+
+    await start(1, 2);
+    await site.insist(1, { op: 'add_kiosk', kiosk: 3 });
+    await expectToSellOfflineAgain();
+  });
+
+  it('after it has heard that its certificate is revoked, until it has a new one', async () => {
+    const oldFiles = path.join(site.folder, 'old');
+    await cp(site.siteFolder, oldFiles, { recursive: true });
+    await site.end(3);
+    await site.program('site', ['stolen', site.siteFolder, '3']);
+    await start(1, 2);
+    await expectToRemember(/revoked/, () => site.start(3, site.data(3), ['--site', path.join(oldFiles, 'site.json')]));
+
+    await site.end(3);
+    await site.program('site', ['renew', site.siteFolder, '--kiosk', '3']);
+    await start(1, 2, 3);
+    await expectToSellOfflineAgain();
+  });
+
+  it('after it has heard of a newer generation, until it rejoins', async () => {
+    await site.end(3);
+    await start(1);
+    await site.insist(1, { op: 'recover', site: 'test', nothingSince: true });
+    await expectToRemember(/generation 2/);
+
+    await site.end(3);
+    await Promise.all([start(1), site.start(3, site.data(3), ['--rejoin'])]);
+    await site.insist(1, { op: 'add_kiosk', kiosk: 3 });
+    await expectToSellOfflineAgain();
   });
 });

@@ -5,6 +5,8 @@ import { englishOf, type Said, said } from '../../shared/said';
 import { commandsOf } from '../../shared/values';
 import type { Engine } from '../engine';
 import type { Identity } from '../paxos';
+import type { FenceKind } from '../storage';
+import type { Fences } from './fences';
 import type { History } from './history';
 import { isOtherLog } from './linkRefusal';
 import { OtherLogs, type OwnLog } from './otherLogs';
@@ -15,6 +17,7 @@ export interface SalesGuardPorts {
   readonly dataFolder: string;
   readonly engine: Pick<Engine, 'view' | 'tickets' | 'shutOutFrom'>;
   readonly history: Pick<History, 'lastSoldAt'>;
+  readonly fences: Fences;
   /** False once this kiosk has failed or is shutting down. */
   readonly isRunning: () => boolean;
   /** Tells the replica to stop taking part because of another log, or to take part again. */
@@ -30,6 +33,8 @@ export class SalesGuard {
   private readonly otherLogs = new OtherLogs(() => performance.now());
   private why: Said | null = null;
   private holdsBack = false;
+  /** A kiosk that was holding back when its last run ended goes on until this time, as if it had just heard of the other log. */
+  private holdsBackUntil = 0;
   /** When a leader was last reached. */
   private soldUntil = performance.now();
   /** Since when the site sells from this log; null if not since the start or the last recovery. */
@@ -48,6 +53,8 @@ export class SalesGuard {
 
   /** Must finish before other kiosks hear of this log. */
   async open(): Promise<void> {
+    if (this.ports.fences.reasonFor('other_log') !== null) this.holdsBackUntil = performance.now() + HELD_BACK_MS;
+    this.review();
     this.soldAt ??= await this.ports.history.lastSoldAt();
   }
 
@@ -88,7 +95,7 @@ export class SalesGuard {
   /** A linked kiosk may know better when their common log was in use. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
     if (generation !== this.ports.engine.view(performance.now()).generation) return;
-    if (openMs !== null && this.why === null)
+    if (openMs !== null && this.why === null && !this.holdsBack)
       this.openSince = Math.min(this.openSince ?? Number.POSITIVE_INFINITY, performance.now() - openMs);
     if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, Date.now() - soldMs);
   }
@@ -107,14 +114,15 @@ export class SalesGuard {
     const { kiosk, dataFolder, engine, isRunning, holdBack, log } = this.ports;
     if (!isRunning()) return;
     const before = this.why;
-    const other = this.otherLogs.holdsBack(this.own);
-    const { disputedBy, selling, diskMs } = engine.view(performance.now());
+    const { disputedBy, selling, diskMs, members } = engine.view(performance.now());
     if (selling) this.soldUntil = performance.now();
+    const other = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(this.own);
+    const successor = this.fence('newer_generation', selling ? null : this.otherLogs.successor(this.own));
     this.why =
-      other ??
-      (disputedBy.length > 0 ? said('states_differ', kiosk, disputedBy) : null) ??
+      this.fence('other_log', other) ??
+      this.fence('states_differ', disputedBy.length > 0 ? said('states_differ', kiosk, disputedBy) : null) ??
       (diskMs > DISK_SILENT_MS ? said('disk_silent', dataFolder) : null) ??
-      (performance.now() - this.soldUntil > HELD_BACK_MS ? this.otherLogs.successor(this.own) : null);
+      (performance.now() - this.soldUntil > HELD_BACK_MS ? successor : null);
     if (other !== null) this.openSince = null;
     if (this.holdsBack !== (other !== null)) {
       this.holdsBack = other !== null;
@@ -122,6 +130,24 @@ export class SalesGuard {
     }
     if ((before === null) === (this.why === null)) return;
     log(`kiosk ${kiosk} ${this.why === null ? 'may sell again' : `sells nothing: ${englishOf(this.why)}`}`);
+  }
+
+  /** Raises a fence if there is a reason. @returns the reason once the fence is durable, and otherwise null */
+  private fence(kind: FenceKind, reason: Said | null): Said | null {
+    if (reason === null) return null;
+    const { fences } = this.ports;
+    fences.raise(kind, { reason });
+    return fences.reasonFor(kind) === null ? null : reason;
+  }
+
+  /**
+   * Why this kiosk holds back even if it does not hear the other log. A kiosk whose own recovery was a mistake, and which is its own
+   * majority, would sell again whenever its network fails. So it holds back until it rejoins.
+   */
+  private rememberedOtherLog(members: number): Said | null {
+    const reason = this.ports.fences.reasonFor('other_log');
+    const isFinal = members === 1 && reason?.code !== 'older_generation';
+    return isFinal || performance.now() < this.holdsBackUntil ? reason : null;
   }
 
   private get own(): OwnLog {

@@ -26,6 +26,8 @@ export const DISK_SILENT_MS = 800;
 export const OPENING_MS = 10_000;
 /** A kiosk with another log counts as running for this long after it was last heard. */
 export const HELD_BACK_MS = 15_000;
+/** A fence stays for at least this long after its cause was last seen. A kiosk that refuses a link repeats that every two seconds. */
+export const FENCE_MS = 5_000;
 /** A site that has been open this long continues to sell when it meets a kiosk that was recovered meanwhile. */
 export const JUST_OPENED_MS = 10_000;
 /** `stop` waits at most this long for the hand-over of leadership. */

@@ -2,9 +2,10 @@ import type { PeerCertificate } from 'node:tls';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { type Hello, helloSchema } from '../../shared/messages';
 import { certificateName } from '../../shared/site';
+import type { LinkRefusal } from './options';
 import { quote } from './refusals';
 
-export type Admission = { readonly ok: true; readonly hello: Hello } | { readonly ok: false; readonly sentence: string };
+export type Admission = { readonly ok: true; readonly hello: Hello } | ({ readonly ok: false } & LinkRefusal);
 
 /**
  * Whether to link with a peer: same protocol version, same site and uid, and the id that its certificate proves. Membership does
@@ -18,7 +19,11 @@ export function admit(
 ): Admission {
   const name = commonName(certificate);
   if (isRevoked(serialOf(certificate)))
-    return refused(`the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`);
+    return {
+      ok: false,
+      isRevoked: true,
+      sentence: `the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`,
+    };
   // First of all, since the hello of another version may look different.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION) {

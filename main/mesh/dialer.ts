@@ -163,10 +163,10 @@ export class Dialer {
       // A refusal in words makes the socket inactive; other errors don't.
       const refused = !socket.active;
       const cause = refused ? `it refused: ${quote(error.message)}` : this.tellable(error, certificate !== null);
-      if (cause !== null) this.ports.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
       // Don't believe what a stolen kiosk says about the site.
       if (refused && certificate !== null && !options.isRevoked(serialOf(certificate)))
         this.ports.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
+      if (cause !== null) this.ports.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
       this.fail(refused ? REFUSED_RETRY_MS : undefined);
     });
     // The certificate was set during the TLS handshake.
@@ -179,10 +179,10 @@ export class Dialer {
     if (this.call !== socket) return;
     const { options, ports } = this;
     const admission = admit(options.hello, value, certificate, options.isRevoked);
-    const refusal = admission.ok ? options.linkRefusal(admission.hello) : null;
+    const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
-      if (refusal !== null) socket.emit(LINK_REFUSED_EVENT, refusal);
-      ports.onRefused(`refused a link: ${admission.ok ? refusal?.sentence : admission.sentence}`);
+      socket.emit(LINK_REFUSED_EVENT, refusal);
+      ports.onRefused(`refused a link: ${refusal?.sentence}`);
       ports.onUnlink(this.peer.kiosk, socket);
       this.fail(REFUSED_RETRY_MS);
       return;

@@ -120,6 +120,7 @@ export class Workshop {
       }),
       linkRefusal: options.linkRefusal ?? (() => null),
       isRevoked: options.isRevoked ?? (() => false),
+      onRevoked: () => station.tell(station.refusals, 'told that it is revoked'),
       onDouble: () => undefined,
       onRemoved: (slot) => station.tell(station.removed, slot),
       onOtherLog: (other, { generation }) => station.tell(station.later, `${other} of ${generation}`),

@@ -181,19 +181,13 @@ export class Listener {
       (socket.request.socket as TLSSocket).getPeerCertificate(),
       this.options.isRevoked,
     );
-    if (admission.ok) {
-      const refusal = this.options.linkRefusal(admission.hello);
-      if (refusal !== null) {
-        this.ports.onRefused(`refused a link: ${refusal.sentence}`);
-        next(Object.assign(new Error(refusal.sentence), { data: refusal }));
-        return;
-      }
-      socket.data = admission.hello;
-      next();
-      return;
+    const refusal = admission.ok ? this.options.linkRefusal(admission.hello) : admission;
+    if (admission.ok) socket.data = admission.hello;
+    if (refusal === null) next();
+    else {
+      this.ports.onRefused(`refused a link: ${refusal.sentence}`);
+      next(Object.assign(new Error(refusal.sentence), { data: refusal }));
     }
-    this.ports.onRefused(`refused a link: ${admission.sentence}`);
-    next(new Error(admission.sentence));
   }
 
   private take(socket: Socket): void {

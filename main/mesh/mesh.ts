@@ -145,8 +145,9 @@ export class Mesh {
 
   private refusedBy(kiosk: KioskId, value: unknown): void {
     if (this.closed) return;
-    const { removedFrom, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
+    const { removedFrom, isRevoked, isDouble, standing } = (value ?? {}) as { readonly [field in keyof LinkRefusal]?: unknown };
     if (isWhole(removedFrom)) this.options.onRemoved(removedFrom);
+    if (isRevoked === true) this.options.onRevoked();
     if (isDouble === true) this.options.onDouble();
     const parsed = logStatusSchema.safeParse(standing);
     if (parsed.success) this.options.onOtherLog(kiosk, parsed.data);

@@ -22,6 +22,8 @@ export interface LinkRefusal {
   readonly sentence: string;
   /** It was removed from the site, from this slot on. */
   readonly removedFrom?: Slot;
+  /** The certificate that it has shown is revoked. */
+  readonly isRevoked?: boolean;
   /** Another machine has links as this kiosk. */
   readonly isDouble?: boolean;
   /** The two kiosks have different logs of the site; this describes the log of the refusing kiosk. */
@@ -40,6 +42,8 @@ export interface MeshOptions {
   isRevoked(serial: string): boolean;
   /** Another kiosk says that this one was removed from the site at a slot. */
   onRemoved(slot: Slot): void;
+  /** Another kiosk says that this one's certificate is revoked. */
+  onRevoked(): void;
   /** Another kiosk says that another machine has links as this one. */
   onDouble(): void;
   /** Another kiosk has a different log. It may have been removed since. */

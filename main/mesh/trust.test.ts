@@ -72,6 +72,7 @@ describe('certificates', () => {
     const stolen = await shop.mesh(2, two);
     const caller = await shop.mesh(1, await make(1), { peers: [at(2, stolen)], isRevoked: (serial) => serial === serialOf(two.cert) });
     await caller.refused(/the certificate of kiosk-2 is revoked/);
+    for (const station of [dialer, stolen]) await station.refused(/told that it is revoked/);
     expect(caller.links).toEqual([]);
   });
 });

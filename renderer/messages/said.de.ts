@@ -352,6 +352,10 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
+  own_certificate_revoked: (kiosk) =>
+    `das Zertifikat von Kiosk ${kiosk} wurde widerrufen: ein neues einrichten und ihn mit den anderen Kiosken verbinden`,
+  fences_unreadable: (file) =>
+    `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>
     `Kiosk ${kiosk} läuft zweimal, und der andere Rechner ist mit dem Standort verbunden: diesen Rechner mit seinen eigenen Kioskdateien einrichten oder den anderen beenden`,
   name_unknown: (kiosk, host) =>

@@ -1,0 +1,42 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { z } from 'zod';
+import { ENGLISH, type SaidCode, said } from '../../shared/said';
+import { ioError } from './errors';
+import { sizeOf, writeDurably } from './files';
+
+const FILE = 'fences.json';
+
+const fenceSchema = z.object({
+  /** What the kiosk tells its clerk. A removal has `removedFrom`, the slot from which it is in force, instead. */
+  reason: z.object({ code: z.enum(Object.keys(ENGLISH) as SaidCode[]), values: z.array(z.unknown()).readonly() }).optional(),
+  removedFrom: z.int().optional(),
+  /** The site's last chosen slot when the fence was lifted. */
+  liftedAt: z.int().optional(),
+});
+const kindSchema = z.enum(['removed', 'revoked', 'other_log', 'newer_generation', 'states_differ', 'unreadable']);
+const fileSchema = z.partialRecord(kindSchema, fenceSchema);
+
+export type Fence = z.infer<typeof fenceSchema>;
+export type FenceKind = z.infer<typeof kindSchema>;
+export type FencesByKind = z.infer<typeof fileSchema>;
+
+/** Reads the fences in a data folder. A damaged file counts as a fence. @throws the system's error if the file can't be read */
+export async function readFences(folder: string): Promise<FencesByKind> {
+  const file = path.join(folder, FILE);
+  if ((await sizeOf(file)) === null) return {};
+  const text = await readFile(file, 'utf8');
+  try {
+    return fileSchema.parse(JSON.parse(text));
+  } catch {
+    return { unreadable: { reason: said('fences_unreadable', file) } };
+  }
+}
+
+/** Replaces the fences in a data folder, and resolves once they are durable. Calls must not overlap. @throws StorageError */
+export async function writeFences(folder: string, fences: FencesByKind): Promise<void> {
+  const file = path.join(folder, FILE);
+  await writeDurably(file, () => `${JSON.stringify(fences)}\n`).catch((error: unknown) => {
+    throw ioError('write', file, error);
+  });
+}
