@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { RESERVE } from '../tickets/testing/office';
+import { command, order, Rig } from './testing/rig';
+
+const retries = (rig: Rig) => rig.proposed.filter(({ op }) => op === 'buy');
+
+/** Only the reserve has tickets left, and request `a` has recalled it. */
+function recalling(): Rig {
+  const rig = new Rig();
+  rig.office.give(order('rest', 90));
+  rig.ask(order('a'));
+  rig.apply(order('a'));
+  return rig;
+}
+
+it('keeps a request in flight, also after its client has left, and tries again when the reserve is back', () => {
+  const rig = recalling();
+  expect(rig.effects).toEqual([{ type: 'departed', id: 'a' }]);
+  expect(rig.ask(order('a'))).toBe(true);
+  rig.step({ type: 'withdraw', requestId: 'a' });
+  expect(rig.escrow.pending([])).toEqual([order('a')]);
+  rig.office.settle();
+  rig.connect();
+  expect(retries(rig)).toMatchObject([{ requestId: 'a', at: 1, without: [] }]);
+});
+
+it('does not try again what was sold offline meanwhile', () => {
+  const rig = recalling();
+  rig.wait(500);
+  expect(rig.records).toMatchObject([{ sale: { requestId: 'a', gaveUp: true } }]);
+  rig.connect();
+  expect(retries(rig)).toEqual([]);
+});
+
+it('does not try again what was cancelled meanwhile', () => {
+  const rig = recalling();
+  rig.apply(command('x', { op: 'cancel', target: 'a' }));
+  rig.connect();
+  expect(retries(rig)).toEqual([]);
+});
+
+it('gives up the reserve of a running kiosk only after ten seconds with a leader', () => {
+  const rig = recalling();
+  rig.config.maySellAlone = () => false;
+  rig.wait(60_000);
+  rig.connect();
+  rig.apply();
+  rig.wait(8_000);
+  expect(retries(rig)).toMatchObject([{ without: [] }, { without: [RESERVE] }]);
+});
+
+it('does not count the holder of a reserve as running once it was removed', () => {
+  const rig = new Rig();
+  const reserve = rig.office.tickets.reserves.get(RESERVE)!;
+  expect(rig.escrow.reaches(reserve)).toBe(true);
+  rig.remove();
+  expect(rig.escrow.reaches(reserve)).toBe(false);
+});
+
+it.each([
+  ['incarnation1', true],
+  ['other', false],
+])('counts a linked kiosk with %s as the holder: %s', (incarnation, isHolder) => {
+  const { replica, escrow, office } = new Rig();
+  Object.assign(replica, { view: () => ({ peers: [{ kiosk: 2, incarnation, reached: true }] }) });
+  expect(escrow.reaches({ ...office.tickets.reserves.get(RESERVE)!, kiosk: 2 })).toBe(isHolder);
+});

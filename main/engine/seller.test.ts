@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest';
+import { RESERVE } from '../tickets/testing/office';
+import { BEGUN, command, order, Rig } from './testing/rig';
+
+describe('an offline kiosk', () => {
+  it('sells a request once, and withdraws it from the log', () => {
+    const rig = new Rig();
+    for (const id of ['a', 'a', 'b']) rig.sell(id);
+    expect(rig.answers).toMatchObject([1, 1, 2].map((number) => ({ items: [{ tickets: [number] }] })));
+    expect(rig.inputs).toEqual(['a', 'b'].map((requestId) => ({ type: 'withdraw', requestId })));
+  });
+
+  it.each<[string, (rig: Rig) => unknown]>([
+    ['it is fenced', ({ config }) => Object.assign(config, { maySellAlone: () => false })],
+    [
+      'the certificate of its reserve is revoked',
+      ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),
+    ],
+    ['it was removed', (rig) => rig.remove()],
+    ['its reserve is written off', ({ office }) => office.writeOff(5)],
+    ['it has closed its reserve', ({ escrow }) => escrow.ledger.add({ t: 'closed', reserve: RESERVE })],
+    ['its ledger has ended', ({ escrow }) => escrow.ledger.add({ t: 'ended' })],
+    ['an election has just begun', ({ replica }) => Object.assign(replica, { electing: true })],
+    ['it reaches a leader again', (rig) => rig.connect()],
+  ])('sells nothing from its reserve if %s', (_, arrange) => {
+    const rig = new Rig();
+    arrange(rig);
+    rig.sell('a');
+    expect(rig.records).toEqual([]);
+    expect(rig.escrow.alone).toBe(false);
+  });
+
+  it.each<[string, (rig: Rig) => unknown]>([
+    ['is being cancelled', ({ pending }) => pending.push(command('x', { op: 'cancel', target: 'a' }))],
+    ['the log has cancelled', (rig) => rig.apply(command('x', { op: 'cancel', target: 'a' }))],
+    ['its client has given up', (rig) => rig.step({ type: 'withdraw', requestId: 'a' })],
+  ])('does not sell a request that %s', (_, arrange) => {
+    const rig = new Rig();
+    rig.ask(order('a'));
+    arrange(rig);
+    rig.wait(500);
+    expect(rig.records).toEqual([]);
+  });
+
+  it('does not sell a request that an earlier run may have answered', () => {
+    const rig = new Rig([BEGUN], [order('a')]);
+    rig.sell('a');
+    expect(rig.records).toEqual([]);
+  });
+
+  it('records whether the request was already in flight', () => {
+    const rig = new Rig();
+    rig.ask(order('a'));
+    rig.escrow.onDeparted('a');
+    rig.sell('b');
+    expect(rig.escrow.ledger.unreported().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
+  });
+});
+
+describe('an unreported sale', () => {
+  it('is printed from the ledger until its reserve is closed, and through the log after the report', () => {
+    const print = (id: string) => command(id, { op: 'print', sale: '3.1001', tickets: [{ event: 'match', number: 1 }] });
+    const rig = new Rig();
+    rig.sell('a');
+    rig.ask(print('first'));
+    rig.sync();
+    rig.connect();
+    rig.sync();
+    rig.ask(print('second'));
+    expect(rig.records.map(({ t }) => t)).toEqual(['sale', 'page', 'closed']);
+    rig.apply();
+    expect(rig.proposed).toContainEqual(print('second'));
+  });
+
+  it('is not cancelled offline', () => {
+    const rig = new Rig();
+    rig.sell('a');
+    expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
+    expect(rig.answers[1]).toMatchObject({ said: { code: 'sold_alone' } });
+  });
+
+  it.each([
+    { op: 'cancel', target: 'a' },
+    { op: 'void', sale: '3.1001' },
+    { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } },
+  ])('is reported before a $op goes to the log', (contents) => {
+    const rig = new Rig();
+    rig.sell('a');
+    rig.connect();
+    expect(rig.ask(command('x', contents))).toBe(true);
+    rig.sync();
+    rig.apply();
+    expect(rig.proposed.map(({ op }) => op)).toEqual(['settle', contents.op, 'lend']);
+  });
+});
+
+it("a cancel of an offline sale does not hit another kiosk's sale with the same request id", () => {
+  const rig = new Rig();
+  rig.sell('a');
+  rig.office.give({ ...order('a'), kiosk: 2 });
+  rig.connect();
+  rig.sync();
+  rig.apply();
+  expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
+  expect(rig.answers[1]).toMatchObject({ said: { code: 'sold_alone' } });
+});

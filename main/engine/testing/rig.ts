@@ -1,0 +1,125 @@
+import type { LedgerRecord } from '../../../shared/reserves';
+import { type Command, commandSchema } from '../../../shared/values';
+import { batch, buy } from '../../tickets/fixtures';
+import { Office } from '../../tickets/testing/office';
+import type { Effect, EngineConfig, Event } from '../effects';
+import { Escrow } from '../escrow';
+import type { ReserveParts } from '../reserveParts';
+import { ENGINE_RULES } from '../rules';
+
+export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };
+
+/** A command of kiosk 1 with these contents. */
+export function command(requestId: string, contents: object): Command {
+  return commandSchema.parse({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...contents });
+}
+
+export function order(requestId: string, n = 1): Command {
+  return { ...buy(requestId, `${n} match`), secret: 7 };
+}
+
+/** The escrow of kiosk 1, which is offline and holds tickets 1-10 under certificate A. The test plays the replica, the disk and the clock. */
+export class Rig {
+  readonly office = new Office();
+  readonly replica = {
+    selling: false,
+    electing: false,
+    siteTime: 0,
+    isSending: () => true,
+    view: () => ({ pending: this.pending, peers: [] }),
+  };
+  readonly config = {
+    self: { kiosk: 1, incarnation: 'incarnation1' },
+    uid: 'uid00000',
+    events: [],
+    firstRound: 0,
+    clock: () => 0,
+    certificate: () => 'A',
+    isRevoked: (_: string) => false,
+    maySellAlone: () => true,
+  };
+  readonly inputs: Parameters<ReserveParts['tell']>[0][] = [];
+  readonly effects: Effect[] = [];
+  readonly escrow: Escrow;
+  private now = 0;
+
+  /** @param pending the unanswered commands in the journal */
+  constructor(
+    ledger: readonly LedgerRecord[] = [BEGUN],
+    readonly pending: Command[] = [],
+  ) {
+    this.escrow = new Escrow(
+      {
+        config: this.config as unknown as EngineConfig,
+        rules: ENGINE_RULES,
+        replica: this.replica as unknown as ReserveParts['replica'],
+        tickets: () => this.office.tickets,
+        now: () => this.now,
+        tell: (input) => this.inputs.push(input),
+        emit: (effect) => this.effects.push(effect),
+      },
+      ledger,
+    );
+    this.wait(0);
+  }
+
+  /** The records that were given to the disk. */
+  get records(): readonly LedgerRecord[] {
+    return this.effects.flatMap((effect) => (effect.type === 'record' ? effect.records : []));
+  }
+
+  get answers() {
+    return this.effects.flatMap((effect) => (effect.type === 'answered' ? [effect.result] : []));
+  }
+
+  /** The commands that the escrow itself has proposed. */
+  get proposed(): readonly Command[] {
+    return this.inputs.flatMap((input) => (input.type === 'propose' ? [input.command] : []));
+  }
+
+  /** @returns true if the event is kept from the replica */
+  step(event: Event): boolean {
+    const isKept = this.escrow.intercepts(event);
+    this.escrow.review();
+    return isKept;
+  }
+
+  ask(command: Command): boolean {
+    return this.step({ type: 'propose', command });
+  }
+
+  wait(ms: number): void {
+    this.now += ms;
+    this.step({ type: 'tick' });
+  }
+
+  /** Ends the running write to the ledger. */
+  sync(): void {
+    this.step({ type: 'recorded' });
+  }
+
+  /** Asks for one ticket, and waits long enough for an offline sale and its write. */
+  sell(requestId: string): void {
+    this.ask(order(requestId));
+    this.wait(500);
+    this.sync();
+  }
+
+  /** Reaches a leader, for long enough to begin a report. */
+  connect(): void {
+    this.replica.selling = true;
+    this.wait(0);
+    this.wait(2_000);
+  }
+
+  /** Applies a command in the next slot; by default the last one that the escrow proposed. */
+  apply(command = this.proposed.at(-1)!): void {
+    this.escrow.onApplied(command, this.office.apply(batch(command))!);
+    this.escrow.review();
+  }
+
+  /** The log no longer has this incarnation as a member. */
+  remove(): void {
+    this.office.tickets.isMember = () => false;
+  }
+}

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { ZERO_BALLOT } from '../../shared/ballot';
+import { PAGE_BYTES } from '../../shared/constants';
+import { ballot, FOUNDED, member, sale } from '../simulator/scenarios/bench';
+import { Acceptor } from './acceptor';
+import { Core } from './core';
+import { restore } from './durable';
+import type { ReplicaConfig } from './inputs';
+import { RULES } from './rules';
+import type { JournalRecord } from './types';
+
+/** Kiosk 2 sends all messages, in this ballot. */
+const BALLOT = ballot(5, 2);
+const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: sale('a') };
+
+/** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
+function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
+  const read = (more: readonly JournalRecord[]) => restore([FOUNDED, ...records, ...more], null, ZERO_BALLOT);
+  const core = new Core({ self: member(1), pageBytes: PAGE_BYTES } as ReplicaConfig, RULES, read([]));
+  act(new Acceptor(core), core);
+  const { messages, writes } = core.out.take([]);
+  const written = writes.map(({ record }) => record);
+  return { messages, written, promised: core.promised, restored: read(written).promised };
+}
+
+const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, from: 2 });
+const accept = (acceptor: Acceptor, from = member(2)) =>
+  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: sale('a') }] });
+
+describe.each([
+  ['a Prepare', [], prepare, 'promise'],
+  ['an Accept', [], accept, 'accepted'],
+  ['an Accept for a slot that is already chosen', [LEARNED], accept, 'accepted'],
+] as const)('%s', (_, records, act, response) => {
+  it('is answered after a write that keeps the promise over a restart', () => {
+    expect(run(records, (acceptor) => act(acceptor))).toMatchObject({
+      messages: [{ message: { t: response }, after: 1 }],
+      promised: BALLOT,
+      restored: BALLOT,
+    });
+  });
+
+  it('is rejected below the promise', () => {
+    expect(run([...records, { t: 'promise', ballot: ballot(6, 3) }], (acceptor) => act(acceptor))).toMatchObject({
+      messages: [{ message: { t: 'reject' } }],
+      written: [],
+    });
+  });
+
+  it('is ignored if its ballot belongs to another incarnation', () => {
+    expect(run(records, (acceptor) => act(acceptor, { ...member(2), incarnation: 'other' }))).toMatchObject({ messages: [], written: [] });
+  });
+});
+
+it('a promise lists what was accepted before', () => {
+  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: sale('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
+  expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: sale('b') }] } }]);
+});
+
+it('a late Accept gets no vote for a slot that was chosen in a higher ballot', () => {
+  expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: sale('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
+});
+
+it('a Hold is confirmed only for a chosen slot, and after that fact is written', () => {
+  const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: sale('a'), chosen: 1 };
+  const hold = (acceptor: Acceptor) => acceptor.onHold(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
+  expect(run([accepted], hold).messages).toEqual([]);
+  const chosenInMemory = run([LEARNED], (acceptor, core) => {
+    core.chosenHeld = 1;
+    hold(acceptor);
+  });
+  expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, after: 1 }] });
+});
