@@ -30,7 +30,7 @@ import { useAutoLock } from '../sign-in/useAutoLock';
 import { DemoBar, firstScreen } from './DemoBar';
 import { Header } from './Header';
 import { Notice } from './Notice';
-import { NoticeRows } from './Notices';
+import { NoticeRows } from './NoticeRows';
 import { isNew, type NoticeItem, openNotices, stateNotices, unprintableNotices } from './notices';
 import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';

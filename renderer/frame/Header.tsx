@@ -7,7 +7,7 @@ import { useNow } from '../common/useNow';
 import { messages } from '../messages';
 import { ClerkMenu } from './ClerkMenu';
 import { MajorityBar } from './MajorityBar';
-import { NoticeLines } from './Notices';
+import { NoticeLines } from './NoticeRows';
 import { isNew, type NoticeItem } from './notices';
 import { SettingsDialog } from './SettingsDialog';
 
