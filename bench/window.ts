@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { ElectronApplication, Page } from '@playwright/test';
+import { hasSandbox, sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { LoadProcess } from './jobs';
 import { allGone, processTree, treeMemoryMb } from './processes';
 import { spread } from './report';
@@ -276,7 +277,7 @@ class Windows {
         ? ([this.kioskArguments(), 'app://kiosk/', 'sellable.js'] as const)
         : ([[path.join(PAGE, 'empty.cjs'), `--user-data-dir=${path.join(this.folder, 'empty')}`], 'file://', 'drawn.js'] as const);
     const at = performance.timeOrigin + performance.now();
-    const child = spawn(this.electron, ['-r', path.join(PAGE, 'probe.cjs'), LANGUAGE, ...this.rootArguments(), ...program], {
+    const child = spawn(this.electron, ['-r', path.join(PAGE, 'probe.cjs'), LANGUAGE, ...sandboxArguments(this.electron), ...program], {
       stdio: ['ignore', 'pipe', 'ignore'],
       env: { ...process.env, TMPDIR: await this.temporary(), QK_BENCH_PAGE: address, QK_BENCH_SCRIPT: script },
     });
@@ -292,7 +293,7 @@ class Windows {
     const { _electron } = await import('@playwright/test');
     const app = await _electron.launch({
       executablePath: this.electron,
-      chromiumSandbox: process.getuid?.() !== 0,
+      chromiumSandbox: hasSandbox(this.electron),
       args: ['--window-width=1280', '--window-height=800', LANGUAGE, ...this.kioskArguments()],
       // Without this machine's printers, tickets are PDF files. On Linux, Chromium takes its language from LANGUAGE.
       env: { ...process.env, TMPDIR: await this.temporary(), CUPS_SERVER: '/nowhere', LANGUAGE: 'en' } as Record<string, string>,
@@ -340,10 +341,6 @@ class Windows {
     } finally {
       clearTimeout(timer);
     }
-  }
-
-  private rootArguments(): readonly string[] {
-    return process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   }
 
   private kioskArguments(): readonly string[] {

@@ -9,6 +9,7 @@ import { test as base, type ElectronApplication, expect, type Page } from '@play
 import { findEndpoint } from '../main/client/address';
 import { Connection } from '../main/client/connection';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
+import { hasSandbox } from '../scripts/start/sandbox.mjs';
 import { seasonFile } from '../scripts/start/season.mjs';
 import type { Answer } from '../shared/answers';
 import type { Request } from '../shared/requests';
@@ -24,17 +25,14 @@ export const START_MS = 60_000;
 export interface Program {
   readonly executablePath: string;
   readonly args: readonly string[];
-  /** With Chromium's sandbox, which root can't use. */
+  /** Whether to use Chromium's sandbox. */
   readonly sandbox: boolean;
 }
 
 /** The app in this checkout. */
 export function unpackedProgram(): Program {
-  return {
-    executablePath: createRequire(import.meta.url)('electron') as unknown as string,
-    args: [ROOT],
-    sandbox: process.getuid?.() !== 0,
-  };
+  const executablePath = createRequire(import.meta.url)('electron') as unknown as string;
+  return { executablePath, args: [ROOT], sandbox: hasSandbox(executablePath) };
 }
 
 /** A kiosk with its window. */

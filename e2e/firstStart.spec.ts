@@ -8,6 +8,7 @@ import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { zoomFor } from '../main/window/layout';
 import { UNIT, unitText } from '../main/window/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
+import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { said } from '../shared/said';
 import { call } from './api';
 import { createManager } from './boxOffice';
@@ -436,8 +437,16 @@ test('an impossible set-up ends with one message', onlyInElectron('it opens no w
     const codeFile = path.join(folder, 'code');
     await writeFile(codeFile, 'AAAAA-AAAAA-AAAAA-AAAAA');
     const { executablePath, args } = unpackedProgram();
-    const root = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-    const failed = output(executablePath, ...root, ...args, '--installed', '--provision', machine.file, '--code-file', codeFile);
+    const failed = output(
+      executablePath,
+      ...sandboxArguments(executablePath),
+      ...args,
+      '--installed',
+      '--provision',
+      machine.file,
+      '--code-file',
+      codeFile,
+    );
     await expect(failed).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('the code does not open the file for kiosk 1') });
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -10,6 +10,7 @@ import { giveUp, SetupError, say } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand } from './start/electron.mjs';
+import { hasSandbox } from './start/sandbox.mjs';
 import { seasonFile } from './start/season.mjs';
 
 const HELP = `npm run demo [-- --pictures DIR] [--fast]
@@ -69,7 +70,7 @@ class Stage {
     const { command, args } = electronCommand();
     const app = await this.playwright.launch({
       executablePath: command,
-      chromiumSandbox: process.getuid?.() !== 0,
+      chromiumSandbox: hasSandbox(command),
       args: [
         '--lang=en-US',
         `--window-column=${column}/${KIOSKS.length}`,

@@ -3,12 +3,13 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { ROOT } from '../setup/paths.mjs';
 import { say } from '../setup/report.mjs';
+import { sandboxArguments } from './sandbox.mjs';
 
-/** How to run the unpacked app. Chromium's sandbox does not work for root. */
+/** How to run the unpacked app. */
 export function electronCommand() {
   const folder = path.join(ROOT, 'node_modules', 'electron');
   const command = path.join(folder, 'dist', readFileSync(path.join(folder, 'path.txt'), 'utf8').trim());
-  return { command, args: [...(process.getuid?.() === 0 ? ['--no-sandbox'] : []), ROOT] };
+  return { command, args: [...sandboxArguments(command), ROOT] };
 }
 
 /** The file with the current picture of a kiosk's window, if there is no real display. @param {string} siteFile */

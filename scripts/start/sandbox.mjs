@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process';
+import os from 'node:os';
+import { say } from '../setup/report.mjs';
+
+const PROBE_MS = 30_000;
+/** @type {boolean | undefined} */
+let available;
+
+/**
+ * Reports whether this checkout's Electron can use Chromium's sandbox. If it can't, the first call says so in one line on standard error.
+ * Only the demo, the tests and the benches ask: a packaged kiosk refuses to run without the sandbox.
+ * @param {string} electron the path of the executable
+ * @returns {boolean}
+ */
+export function hasSandbox(electron) {
+  if (available === undefined) {
+    const reason = findObstacle(electron);
+    if (reason !== null) say(`Running without Chromium's sandbox, because ${reason}. An installed kiosk always uses it.`);
+    available = reason === null;
+  }
+  return available;
+}
+
+/** Returns the arguments that Electron needs to start on this machine: none, or --no-sandbox. @param {string} electron */
+export function sandboxArguments(electron) {
+  return hasSandbox(electron) ? [] : ['--no-sandbox'];
+}
+
+/** Starts Electron once, because the answer depends on the kernel, on AppArmor's profile for this very file and on the SUID helper. */
+function findObstacle(electron) {
+  if (process.platform !== 'linux') return null;
+  if (process.getuid() === 0) return 'it does not work for root';
+  const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {
+    // A failed start may leave a core dump.
+    cwd: os.tmpdir(),
+    encoding: 'utf8',
+    timeout: PROBE_MS,
+    killSignal: 'SIGKILL',
+  });
+  return /FATAL.*(sandbox|zygote|credentials)/i.test(stderr ?? '') ? 'this system does not let it create user namespaces' : null;
+}
