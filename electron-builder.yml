@@ -33,7 +33,8 @@ electronFuses:
   loadBrowserProcessSpecificV8Snapshot: false
   # The page comes over app://, never over file://.
   grantFileProtocolExtraPrivileges: false
-  resetAdHocDarwinSignature: false
+  # Changing a fuse breaks Electron's signature, and a Mac with Apple silicon starts no program with a broken one.
+  resetAdHocDarwinSignature: true
 linux:
   target: [dir, tar.gz, deb, AppImage]
   icon: release/.made/icons
@@ -43,17 +44,22 @@ linux:
   synopsis: Ticket kiosk that agrees with the others on every sale
   desktop:
     entry:
+      Name: Quorum Kiosk
       GenericName: Ticket kiosk
       GenericName[de]: Kartenkasse
       Keywords: tickets;sales;box office;
       StartupNotify: "true"
       SingleMainWindow: "true"
+appImage:
+  # The builder's default is --no-sandbox.
+  executableArgs: []
 deb:
   compression: zst
   packageCategory: misc
   # The builder's own list lacks libgbm1 and libasound2, which the binary links, and libx11-xcb1, which it opens when it
   # runs, and ends without a word where there is none.
-  depends: [libgtk-3-0, libnss3, libasound2, libgbm1, libx11-xcb1]
+  # On Ubuntu 24.04, libasound2 alone may select an OSS emulation that lacks functions which Electron needs.
+  depends: [libgtk-3-0, libnss3, libasound2t64 | libasound2, libgbm1, libx11-xcb1]
   # libgl1: drawing by the graphics card, where there is one.
   recommends: [cups-client, xdg-utils, libgl1]
   fpm:

@@ -80,6 +80,8 @@ async function main() {
     publish: 'never',
     config: {
       extends: 'electron-builder.yml',
+      // This names the folder in /opt. Chromium's SUID sandbox helper can't start a program whose path has a space.
+      ...(process.platform === 'linux' ? { productName: 'quorum-kiosk' } : {}),
       electronVersion,
       electronDist: path.join(ROOT, 'node_modules', 'electron', 'dist'),
       extraMetadata: { version },

@@ -197,7 +197,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   await system('apt-get', 'install', '-y', '-qq', '--no-install-recommends', shown);
   expect(await system('dpkg', '--verify', 'quorum-kiosk')).toBe('');
   // On a clean Debian, a missing dependency would show here.
-  const linked = await system('sh', '-c', 'ldd "/opt/Quorum Kiosk/quorum-kiosk" "/opt/Quorum Kiosk/"*.so*');
+  const linked = await system('sh', '-c', 'ldd "/opt/quorum-kiosk/quorum-kiosk" "/opt/quorum-kiosk/"*.so*');
   expect(linked.split('\n').filter((line) => line.includes('not found'))).toEqual([]);
   const provisioned = (id: number) => path.join(release, 'provisioning', `${SITE}-kiosk-${id}.provision`);
   await Promise.all([1, 2, 3].map((id) => site.provision(id, provisioned(id), codes.get(id)!)));
@@ -248,7 +248,7 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
 
 test('purging the package removes everything except the sales', async () => {
   const files = (await system('dpkg', '-L', 'quorum-kiosk')).split('\n').filter((file) => /quorum-kiosk|Quorum Kiosk/.test(file));
-  expect(files).toContain('/opt/Quorum Kiosk/quorum-kiosk');
+  expect(files).toContain('/opt/quorum-kiosk/quorum-kiosk');
   for (const id of [1, 2, 3, 4]) await site.cut(id);
   await system('apt-get', 'purge', '-y', '-qq', 'quorum-kiosk');
   expect(files.filter((file) => existsSync(outside(file)))).toEqual([]);

@@ -4,7 +4,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { Cluster, expect, result, sell, sellAndDismiss, test } from '../cluster';
+import { Cluster, expect, sellAndDismiss, test } from '../cluster';
 import { BUILD_MS, dist, output, RELEASE, released, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
@@ -47,10 +47,9 @@ test('the package has the app without any build files; every fuse is set', async
   expect(Object.fromEntries(states)).toEqual(FUSES);
 });
 
-test('the packaged program ignores Node’s and Chromium’s debugging options', async () => {
+test('the packaged program refuses to run without the sandbox, and ignores debugging options', async () => {
   const run = async (args: readonly string[], environment: Readonly<Record<string, string>>) => {
-    const root = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-    const child = spawn(path.join(UNPACKED, 'quorum-kiosk'), [...args, ...root, '0'], { env: { ...process.env, ...environment } });
+    const child = spawn(path.join(UNPACKED, 'quorum-kiosk'), [...args, '0'], { env: { ...process.env, ...environment } });
     let said = '';
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (data) => {
@@ -59,13 +58,12 @@ test('the packaged program ignores Node’s and Chromium’s debugging options',
     const [status] = await once(child, 'close');
     return { said, status };
   };
-  // An invalid kiosk id makes the app end with an error.
   for (const { said, status } of [
-    await run(['-p', '6 * 7'], { ELECTRON_RUN_AS_NODE: '1' }),
-    await run(['--inspect=0'], {}),
-    await run([], { NODE_OPTIONS: '--require=/nonexistent.js' }),
+    await run(['-p', '6 * 7', '--no-sandbox'], { ELECTRON_RUN_AS_NODE: '1' }),
+    await run(['--inspect=0', '--no-sandbox'], {}),
+    await run([], { ELECTRON_DISABLE_SANDBOX: '1', NODE_OPTIONS: '--require=/nonexistent.js' }),
   ]) {
-    expect(said).toContain('a kiosk id is a whole number from 1 to 255');
+    expect(said).toContain("an installed kiosk does not run without Chromium's sandbox");
     expect(said).not.toMatch(/^42$|Debugger listening|nonexistent/m);
     // The code cache also works with these fuses.
     expect(said).not.toMatch(/compiled at each start/);
@@ -82,7 +80,7 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   const deb = await released(/\.deb$/, names);
   const control = await output('dpkg-deb', '--field', deb);
   expect(control).toMatch(/^Package: quorum-kiosk$/m);
-  expect(control).toMatch(/^Depends: libgtk-3-0, libnss3, libasound2, libgbm1, libx11-xcb1$/m);
+  expect(control).toMatch(/^Depends: libgtk-3-0, libnss3, libasound2t64 \| libasound2, libgbm1, libx11-xcb1$/m);
   const contents = (await output('dpkg-deb', '--contents', deb)).split('\n');
   const mode = (file: string) => contents.find((line) => line.endsWith(` .${file}`))?.split(/\s+/, 2);
   for (const size of ICON_SIZES)
@@ -96,7 +94,8 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
     expect(copyright).toMatch(new RegExp(`^ {2}${library} - [\\d.]+ \\(MIT\\)$`, 'm'));
   }
   const entry = await output('sh', '-c', 'dpkg-deb --fsys-tarfile "$0" | tar -xO ./usr/share/applications/quorum-kiosk.desktop', deb);
-  expect(entry).toMatch(/^Exec="\/opt\/Quorum Kiosk\/quorum-kiosk"/m);
+  expect(entry).toMatch(/^Exec=\/opt\/quorum-kiosk\/quorum-kiosk /m);
+  expect(entry).toMatch(/^Name=Quorum Kiosk$/m);
   expect(entry).toMatch(/^Icon=quorum-kiosk$/m);
   // Only root can replace these files.
   expect(contents.filter((line) => /^.{5}w|^.{8}w/.test(line) && !line.startsWith('l'))).toEqual([]);
@@ -104,11 +103,16 @@ test('the deb and the tar.gz have the program, icons in all sizes, a man page an
   expect(page).toContain(`Quorum Kiosk ${JSON.parse(await readFile(path.join(RELEASE, '../package.json'), 'utf8')).version}`);
 });
 
-test('three kiosks of the packaged app sell, and continue without one', async () => {
+test("three packaged kiosks of a normal user sell in Chromium's sandbox, and continue without one", async () => {
   expect(await copy.differences()).toBe(1);
-  const program = { executablePath: copy.executable, args: [], sandbox: process.getuid?.() !== 0 };
-  const cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, program);
+  const reason = whyNoUser();
+  test.skip(reason !== null, reason ?? '');
+  const user = await TemporaryUser.make();
+  let cluster: Cluster | null = null;
   try {
+    const executablePath = await user.launcher(copy.executable, { DISPLAY: await user.startDisplay() });
+    cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, { executablePath, args: [], sandbox: true });
+    await user.owns(cluster.folder);
     await cluster.openAll([1, 2, 3]);
     await cluster.selling(1, 2, 3);
     await sellAndDismiss(cluster.page(1), 2);
@@ -119,24 +123,6 @@ test('three kiosks of the packaged app sell, and continue without one', async ()
     await cluster.selling(other!);
     await sellAndDismiss(cluster.page(other!), 3);
     await expect(cluster.page(other!).locator('.event', { hasText: 'match' })).toContainText('95 of 100 left');
-  } finally {
-    await cluster.remove();
-  }
-});
-
-test("a normal user's kiosk runs in Chromium's sandbox", async () => {
-  const reason = whyNoUser();
-  test.skip(reason !== null, reason ?? '');
-  const user = await TemporaryUser.make();
-  let cluster: Cluster | null = null;
-  try {
-    const executablePath = await user.launcher(copy.executable, { DISPLAY: await user.startDisplay() });
-    cluster = await Cluster.make(['--event', 'match=100:1200'], 1, 1, { executablePath, args: [], sandbox: true });
-    await user.owns(cluster.folder);
-    const { page } = await cluster.open(1);
-    await cluster.selling(1);
-    await sell(page, 1);
-    await expect(result(page)).toContainText('Ticket');
     const running = await user.processes();
     const ofType = (type: string) => running.filter(({ command }) => command.includes(`--type=${type}`));
     const [main] = running.filter(({ command }) => command[0] === copy.executable && !command.some((word) => word.startsWith('--type=')));

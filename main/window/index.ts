@@ -4,7 +4,7 @@ import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { app } from './electron';
 import { findKnown, toolWords } from './firstKiosk';
-import { openWindow } from './firstWindow';
+import { openWindow, refuse } from './firstWindow';
 import { registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
 
@@ -15,6 +15,9 @@ import { disableChromiumNetwork } from './security';
 
 failStop();
 
+/** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
+const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
+
 /** The arguments after the app's own path. Only an unpacked app has its path on the command line. */
 function ownArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
@@ -23,6 +26,9 @@ function ownArguments(): readonly string[] {
 }
 
 async function start(): Promise<void> {
+  const unsafe = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
+  if (app.isPackaged && unsafe !== undefined)
+    return refuse(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
   const words = ownArguments();
   const known = findKnown(words, isInstalled());
   const opened = known === null ? null : await openWindow(known);

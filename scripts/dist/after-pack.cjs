@@ -2,6 +2,7 @@
 const fs = require('node:fs');
 const path = require('node:path');
 
-module.exports = async ({ appOutDir }) => {
-  for (const file of ['resources/default_app.asar', 'version']) fs.rmSync(path.join(appOutDir, file), { force: true });
+module.exports = async ({ appOutDir, packager }) => {
+  fs.rmSync(path.join(packager.getResourcesDir(appOutDir), 'default_app.asar'), { force: true });
+  fs.rmSync(path.join(appOutDir, 'version'), { force: true });
 };

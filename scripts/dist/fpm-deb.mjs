@@ -2,7 +2,7 @@
 // Replaces fpm for electron-builder: takes the same arguments, and builds the .deb with dpkg-deb. fpm is in neither registry that a build
 // machine may be limited to.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
@@ -87,6 +87,8 @@ try {
   writeFileSync(path.join(debian, 'control'), text);
   writeFileSync(path.join(debian, 'md5sums'), checksums(root));
   maintainerScript(path.join(debian, 'postinst'), parsed.options['after-install'], ['configure', 'abort-upgrade', 'abort-remove']);
+  // The builder's script enables the sandbox helper only if root has no user namespaces, but a system may deny them to other users alone.
+  appendFileSync(path.join(debian, 'postinst'), `\nchmod 4755 /opt/${parsed.options.name}/chrome-sandbox\n`);
   // Not after an upgrade: the postinst of the new version has already made the link.
   maintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
   const compression = COMPRESSIONS[parsed.options['deb-compression'] ?? 'xz'] ?? 'xz';

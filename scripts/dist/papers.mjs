@@ -40,8 +40,8 @@ function copyright(license, libraries) {
   return `Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/
 Upstream-Name: Quorum Kiosk
 Comment: The package holds the Electron runtime and Chromium. Their licences are beside the program, in
- /opt/Quorum Kiosk/LICENSE.electron.txt and LICENSES.chromium.html. The app holds these libraries, whose licences are in
- /opt/Quorum Kiosk/licences.md:
+ /opt/quorum-kiosk/LICENSE.electron.txt and LICENSES.chromium.html. The app holds these libraries, whose licences are in
+ /opt/quorum-kiosk/licences.md:
 ${libraries.map((name) => `  ${name}`).join('\n')}
 
 Files: *
