@@ -1,10 +1,7 @@
-import path from 'node:path';
 import { defineConfig } from '@playwright/test';
+import { findChromium } from './scripts/setup/libraries.mjs';
+import { isFallback } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
-
-const setup = path.join(import.meta.dirname, 'scripts/setup');
-const { findChromium } = await import(path.join(setup, 'libraries.mjs'));
-const { isFallback } = await import(path.join(setup, 'runtime.mjs'));
 
 /**
  * The fallback runtime has an old Chromium. So a current one shows the pages, and Electron only runs what is its own: the protection of

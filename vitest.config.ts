@@ -3,6 +3,8 @@ import './scripts/test/state.mjs';
 
 /** Tests that start real kiosks. They take minutes. */
 const LIVE = '**/*.live.test.ts';
+/** Tests that need Wine or actionlint. */
+const PLATFORMS = 'e2e/platforms/*.test.ts';
 
 export default defineConfig({
   test: {
@@ -16,10 +18,11 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['{main,preload,shared,renderer,scripts,bench,e2e}/**/*.test.{ts,tsx}'],
-          exclude: [LIVE],
+          exclude: [LIVE, PLATFORMS],
         },
       },
       { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`] } },
+      { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],
   },
 });

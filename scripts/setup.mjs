@@ -1,19 +1,35 @@
 import path from 'node:path';
 import { build, buildFresh } from './setup/build.mjs';
 import { checkNode, dependenciesFresh, installDependencies } from './setup/dependencies.mjs';
-import { hasDisplay, installBrowser, installFaultTools, installLibraries, installPrintTools, missingPackages } from './setup/libraries.mjs';
+import {
+  hasDisplay,
+  installBrowser,
+  installFaultTools,
+  installLibraries,
+  installPrintTools,
+  installWine,
+  missingPackages,
+} from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { giveUp, SetupError, say } from './setup/report.mjs';
 import { installRuntime, isFallback, runtimeFresh } from './setup/runtime.mjs';
+import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 
 /**
  * Installs and builds whatever is missing in this checkout. If another program is already doing so, it waits.
- * @param {{ window: boolean, virtualDisplay?: boolean, faults?: boolean, printing?: boolean, browser?: boolean }} needs window: Electron and its
- *   system libraries; virtualDisplay: always a virtual display; faults, printing: the tools for these tests; browser: a current browser, if the
- *   runtime is the fallback
+ * @param {{ window: boolean, virtualDisplay?: boolean, faults?: boolean, printing?: boolean, browser?: boolean, platforms?: boolean }} needs
+ *   window: Electron and its system libraries; virtualDisplay: always a virtual display; faults, printing, platforms: the tools for these
+ *   tests; browser: a current browser, if the runtime is the fallback
  */
-export async function setup({ window, virtualDisplay = !hasDisplay(), faults = false, printing = false, browser = false }) {
+export async function setup({
+  window,
+  virtualDisplay = !hasDisplay(),
+  faults = false,
+  printing = false,
+  browser = false,
+  platforms = false,
+}) {
   checkNode();
   if (!isReady(window, virtualDisplay)) {
     await alone(async () => {
@@ -28,6 +44,10 @@ export async function setup({ window, virtualDisplay = !hasDisplay(), faults = f
   if (faults) await installFaultTools();
   if (printing) await installPrintTools();
   if (browser && isFallback()) await installBrowser();
+  if (platforms && process.platform === 'linux' && process.arch === 'x64') {
+    await installWine();
+    for (const tool of [WINDOWS_NODE, ACTIONLINT]) await installTool(tool);
+  }
 }
 
 function isReady(window, virtualDisplay) {

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { programNode } from './setup/dependencies.mjs';
-import { findChromium, hasDisplay } from './setup/libraries.mjs';
+import { findChromium, hasDisplay, isDebianRoot } from './setup/libraries.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { giveUp, say } from './setup/report.mjs';
 import { isFallback } from './setup/runtime.mjs';
@@ -13,17 +13,18 @@ import { mayRunAgain, ofNemesis, ofPlaywright, ofVitest, settle, sum } from './t
 const RESULTS = path.join(ROOT, 'test-results');
 
 const HELP = `npm test                      install everything and run the quick tests: lint, types, unit, selling
-npm test -- all               run all tests: lint, types, unit, live, e2e, nemesis
+npm test -- all               run all tests: lint, types, unit, live, platforms, e2e, nemesis
 npm test -- lint types        run only these
 
   unit      every folder, with the simulator
   live      real kiosks without windows
+  platforms kiosks and npm scripts with Node for Windows under Wine, and actionlint
   selling   the main job in real windows, a part of e2e
   e2e       all tests with windows, and the packaged app
   nemesis   real kiosks with real faults, and a check of all answers
 
-The last line has the totals. With CI=true a skipped test counts as a failure. If only one or two tests fail, and none of
-them is random, they run again. A test that passes then is reported as flaky.
+The last line has the totals. With CI=true, as root on Debian, a skipped test counts as a failure. If only one or two
+tests fail, and none of them is random, they run again. A test that passes then is reported as flaky.
 `;
 
 /** Runs a program with the same Node as the kiosks, and passes on its output. Resolves with its exit status. */
@@ -81,7 +82,7 @@ const NEMESIS = [
 ];
 
 const QUICK = ['lint', 'types', 'unit', 'selling'];
-const ALL = ['lint', 'types', 'unit', 'live', 'e2e', 'nemesis'];
+const ALL = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
 /** Runs a project of vitest.config.ts. */
 async function vitest(project) {
@@ -121,6 +122,7 @@ const RUNNERS = {
   types: () => yesOrNo('types', [bin('typescript', 'bin', 'tsc'), '-p', '.']),
   unit: () => vitest('unit'),
   live: () => vitest('live'),
+  platforms: () => vitest('platforms'),
   selling: () => playwright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
   e2e: () => playwright(),
   nemesis: async () => {
@@ -152,6 +154,7 @@ async function main() {
     virtualDisplay: process.platform === 'linux' || !hasDisplay(),
     faults: has('unit', 'live', 'nemesis'),
     printing: has('unit', 'e2e'),
+    platforms: has('platforms'),
     browser: has('selling', 'e2e'),
   });
   mkdirSync(RESULTS, { recursive: true });
@@ -169,7 +172,7 @@ async function main() {
   for (const { name, reason } of total.failed) say(`failed: ${name}: ${reason}`);
   for (const { name, reason } of total.flaky) say(`flaky: ${name}: ${reason}`);
   for (const { name, reason } of total.skipped) say(`skipped: ${name}: ${reason}`);
-  const strict = process.env.CI === 'true' && total.skipped.length > 0;
+  const strict = process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
   if (strict) say('With CI=true, skipped tests count as a failure.');
   process.stdout.write(
     `${total.passed} passed, ${total.failed.length} failed${total.flaky.length > 0 ? `, ${total.flaky.length} flaky` : ''}${total.skipped.length > 0 ? `, ${total.skipped.length} skipped` : ''}\n`,

@@ -21,13 +21,16 @@ const OUT = path.join(ROOT, 'out');
 const STAMP = path.join(OUT, '.sources');
 const PARTS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
 
-/** Name, size and time of every source file. Also the runtime, because the compiled code only works with one. */
+/**
+ * Name, size and time of every source file. Also the runtime, because the compiled code only works with one. Times are whole
+ * milliseconds and names have slashes, so that Node under Wine accepts what was built on Linux.
+ */
 function fingerprint() {
   const hash = createHash('sha256').update(`runtime ${runtimeVersion()}\n`);
   const visit = (file) => {
-    const found = statSync(file);
+    const found = statSync(file, { bigint: true });
     if (found.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));
-    else hash.update(`${path.relative(ROOT, file)} ${found.size} ${found.mtimeMs}\n`);
+    else hash.update(`${path.relative(ROOT, file).replaceAll(path.sep, '/')} ${found.size} ${found.mtimeMs}\n`);
   };
   for (const source of SOURCES) if (existsSync(path.join(ROOT, source))) visit(path.join(ROOT, source));
   return hash.digest('hex');

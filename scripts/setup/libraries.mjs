@@ -4,11 +4,11 @@ import path from 'node:path';
 import { installPackages } from './apt.mjs';
 import { SetupError, say, step } from './report.mjs';
 
-/** Debian packages, each with a file or library that shows whether it is installed. */
+/** Debian packages, each with a file or library that shows whether it is installed. For t64, see packageName. */
 const WINDOW_LIBRARIES = [
-  { name: 'libgtk-3-0', library: 'libgtk-3.so.0' },
+  { name: 'libgtk-3-0', library: 'libgtk-3.so.0', t64: true },
   { name: 'libnss3', library: 'libnss3.so' },
-  { name: 'libasound2', library: 'libasound.so.2' },
+  { name: 'libasound2', library: 'libasound.so.2', t64: true },
   { name: 'libgbm1', library: 'libgbm.so.1' },
   { name: 'libx11-xcb1', library: 'libX11-xcb.so.1' },
 ];
@@ -35,6 +35,12 @@ const PRINT_TOOLS = [
   { name: 'zbar-tools', file: '/usr/bin/zbarimg' },
 ];
 
+/** For tests with Node for Windows, which comes as a zip file. Wine depends on wine64. */
+const WINE = [
+  { name: 'wine', file: '/usr/bin/wine' },
+  { name: 'unzip', file: '/usr/bin/unzip' },
+];
+
 /** Whether there is a display. */
 export function hasDisplay(environment = process.env) {
   return process.platform !== 'linux' || Boolean(environment.DISPLAY || environment.WAYLAND_DISPLAY);
@@ -50,7 +56,16 @@ function missingOf(wanted) {
   const loaded = loadableLibraries();
   return wanted
     .filter(({ file, library }) => (file === undefined ? !loaded.includes(`${library} `) : !existsSync(file)))
-    .map(({ name }) => name);
+    .map((entry) => packageName(entry));
+}
+
+/**
+ * Returns a package's name on this system. Ubuntu 24.04 and Debian 13 added "t64" to the names of many libraries, and there apt refuses
+ * to install "libasound2".
+ * @param {{ name: string, t64?: boolean }} entry @param {string} statusFile dpkg's list of installed packages
+ */
+export function packageName({ name, t64 }, statusFile = '/var/lib/dpkg/status') {
+  return t64 && existsSync(statusFile) && /^Package: lib\S+\dt64$/m.test(readFileSync(statusFile, 'utf8')) ? `${name}t64` : name;
 }
 
 function loadableLibraries() {
@@ -70,6 +85,11 @@ function isDebian() {
   } catch {
     return false;
   }
+}
+
+/** Reports whether this is root on Debian or Ubuntu. Only then can the set-up install everything, and only then can every test run. */
+export function isDebianRoot() {
+  return isDebian() && process.getuid?.() === 0;
 }
 
 /** Installs the system libraries for windows if this user may do so, else lists them. */
@@ -100,6 +120,11 @@ export function installPrintTools() {
   return installTools(missingOf(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
 }
 
+/** Installs Wine if this user may do so. */
+export function installWine() {
+  return installTools(missingOf(WINE), 'the tests of Windows', "Windows can't be tested");
+}
+
 /**
  * Installs a current browser for the tests, unless there is one: the fallback runtime has an old Chromium. The headless build is a third
  * faster.
@@ -113,8 +138,12 @@ const HEADLESS = 'chromium-headless-shell';
 
 /** The absolute path of a Chromium or Chrome on PATH, or null. */
 export function findChromium() {
+  return findProgram(HEADLESS, 'chromium', 'chromium-browser', 'google-chrome');
+}
+
+/** Returns the absolute path of the first of these programs that is on PATH, or null. @param {string[]} names */
+export function findProgram(...names) {
   const folders = (process.env.PATH ?? '').split(path.delimiter);
-  const names = [HEADLESS, 'chromium', 'chromium-browser', 'google-chrome'];
   const files = names.flatMap((name) => folders.map((folder) => path.resolve(folder, name)));
   return files.find(isExecutable) ?? null;
 }
@@ -131,7 +160,7 @@ function isExecutable(file) {
 /** A failure is not fatal: the tests that need these tools are skipped with a reason. */
 async function installTools(missing, what, without) {
   if (missing.length === 0) return;
-  if (!isDebian() || process.getuid() !== 0) {
+  if (!isDebianRoot()) {
     say(`${without} without ${missing.join(', ')}. On Debian: sudo ${installCommand(missing)}`);
     return;
   }

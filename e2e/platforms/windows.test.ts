@@ -1,0 +1,98 @@
+import { cp, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { scripts } from '../../package.json';
+import { placeAtFreePorts } from '../../scripts/ports.mjs';
+import { skipAllBecause } from '../../shared/testing/skip';
+import { toWindowsPath, type WindowsProcess, Wine, whyNoWine } from './wine';
+
+const PATIENCE = { timeout: 60_000 };
+
+skipAllBecause(whyNoWine());
+
+let wine: Wine;
+beforeAll(async () => {
+  if (whyNoWine() !== null) return;
+  wine = new Wine();
+  await wine.boot();
+}, 180_000);
+afterAll(() => wine?.remove());
+
+const npm = (...args: string[]) => wine.start(['cmd', '/c', 'npm', '-s', ...args]);
+const node = (...args: string[]) => wine.start(['node', ...args]);
+
+/** Waits until a kiosk has started, and returns its Windows process id. */
+async function waitForReady(kiosk: WindowsProcess): Promise<number> {
+  await expect.poll(kiosk.output, PATIENCE).toMatch(/^ready .*\}/m);
+  return JSON.parse(/^ready (.*)/m.exec(kiosk.output())![1]!).pid;
+}
+
+it('npm start, npm test and npm run dist start in cmd.exe', async () => {
+  for (const script of ['start', 'test', 'dist']) {
+    const result = await npm('run', script, '--', '--help').exited;
+    expect(result).toEqual({ status: 0, output: expect.stringMatching(new RegExp(`^npm (run )?${script} `, 'm')) });
+  }
+  // The workflow depends on the exit status.
+  expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('there is no runner "fast"') });
+});
+
+it('the other scripts use no more of the shell than these', () => {
+  for (const script of Object.values(scripts)) expect(script).toMatch(/^(exec node|biome|tsc|electron-vite) [\w ./=-]+$/);
+});
+
+it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and add a kiosk', { timeout: 300_000 }, async () => {
+  const siteFile = path.join(wine.folder, 'Süd', 'site.json');
+  const data = (id: number) => path.join(wine.folder, `kiosk ${id}`);
+  const options = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(data(id))];
+  const running = new Map<number, WindowsProcess>();
+  const start = async (id: number, kiosk = node('out/main/kiosk.js', ...options(id))) => {
+    running.set(id, kiosk);
+    await waitForReady(kiosk);
+  };
+  const kill = async (id: number) => {
+    const kiosk = running.get(id)!;
+    await wine.start(['taskkill', '/f', '/pid', String(await waitForReady(kiosk))]).exited;
+    await kiosk.exited;
+  };
+  const request = async (id: number, ...command: string[]) => {
+    const { output } = await node('out/main/client.js', ...options(id), '--json', ...command).exited;
+    return JSON.parse(output.match(/^\{.*/gm)?.at(-1) ?? JSON.stringify({ output }));
+  };
+  /** Repeats one request until the kiosks have a leader. */
+  const expectSale = (id: number, tickets: number[]) =>
+    expect.poll(() => request(id, 'buy', String(tickets.length), '--id', `sale-${tickets[0]}`), PATIENCE).toMatchObject({ tickets });
+
+  const site = ['--site', 'wine', '--kiosks', '4', '--members', '3', '--event', 'match=100:1200'];
+  expect(await npm('run', 'site', '--', 'create', toWindowsPath(path.dirname(siteFile)), ...site).exited).toMatchObject({ status: 0 });
+  await placeAtFreePorts(siteFile);
+  await Promise.all([start(1, npm('run', 'kiosk', '--', ...options(1), '--headless')), start(2), start(3)]);
+  await expectSale(1, [1]);
+  await expectSale(3, [2]);
+
+  await kill(3);
+  await expectSale(2, [3]);
+  const copy = path.join(wine.folder, 'copy');
+  await cp(data(3), copy, { recursive: true, preserveTimestamps: true });
+  await start(3);
+  await kill(2);
+  await expectSale(3, [4, 5]);
+
+  // Neither kiosk 2 nor the copy knows of the last sale. As on another machine, nothing outside the folder shows that the copy is old.
+  await Promise.all([kill(1), kill(3)]);
+  await rm(data(3), { recursive: true });
+  await cp(copy, data(3), { recursive: true, preserveTimestamps: true });
+  const deleteState = "fs.rmSync(path.join(process.env.LOCALAPPDATA, 'quorum-kiosk'), { recursive: true })";
+  expect(await node('-e', deleteState).exited).toMatchObject({ status: 0 });
+  await Promise.all([start(2), start(3)]);
+  expect(await request(2, 'buy', '2')).toMatchObject({ ok: false, reason: 'no_majority' });
+  expect(running.get(3)!.output()).toContain('change readmit 3');
+
+  await Promise.all([start(1), start(4)]);
+  await expectSale(2, [6]);
+  expect(await request(1, 'change', 'readmit', '3')).toMatchObject({ ok: true });
+  expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
+  await expectSale(4, [7]);
+  expect(await request(3, 'show')).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4] } });
+  expect(await npm('run', 'client', '--', ...options(4), 'stop').exited).toMatchObject({ status: 0 });
+  expect(await running.get(4)!.exited).toMatchObject({ status: 0 });
+});

@@ -1,0 +1,90 @@
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { run } from './command.mjs';
+import { findProgram } from './libraries.mjs';
+import { withLock } from './lock.mjs';
+import { cacheFolder } from './paths.mjs';
+import { SetupError, say, step } from './report.mjs';
+
+/**
+ * A program that the tests need on Linux x64, and that neither Debian nor its makers' npm packages offer. It is kept in the user's cache.
+ * @typedef {object} Tool
+ * @property {string} conda the package on conda-forge, as name=version
+ * @property {string} platform conda's name of the system that it is built for
+ * @property {string} archive the URL of the same version from its makers
+ * @property {string} checksums the name of their list of SHA-256 sums, next to the archive
+ * @property {string[]} executables the program's path in the conda package, and in the archive
+ */
+
+const NODE_VERSION = '22.22.2';
+const ACTIONLINT_VERSION = '1.7.12';
+const DOWNLOAD_MS = 10 * 60 * 1000;
+
+/** Node for Windows, with npm. @type {Tool} */
+export const WINDOWS_NODE = {
+  conda: `nodejs=${NODE_VERSION}`,
+  platform: 'win-64',
+  archive: `https://nodejs.org/dist/v${NODE_VERSION}/node-v${NODE_VERSION}-win-x64.zip`,
+  checksums: 'SHASUMS256.txt',
+  executables: ['node.exe', `node-v${NODE_VERSION}-win-x64/node.exe`],
+};
+
+/** The linter for GitHub Actions workflows. @type {Tool} */
+export const ACTIONLINT = {
+  conda: `actionlint=${ACTIONLINT_VERSION}`,
+  platform: 'linux-64',
+  archive: `https://github.com/rhysd/actionlint/releases/download/v${ACTIONLINT_VERSION}/actionlint_${ACTIONLINT_VERSION}_linux_amd64.tar.gz`,
+  checksums: `actionlint_${ACTIONLINT_VERSION}_checksums.txt`,
+  executables: ['bin/actionlint', 'actionlint'],
+};
+
+function toolFolder({ conda, platform }) {
+  return path.join(cacheFolder(), `${conda.replace('=', '-')}-${platform}`);
+}
+
+/** Returns the absolute path of a tool's executable, or null if it is not installed. @param {Tool} tool */
+export function findTool(tool) {
+  return tool.executables.map((file) => path.join(toolFolder(tool), file)).find(existsSync) ?? null;
+}
+
+/**
+ * Installs a tool from conda-forge if micromamba is on PATH, and otherwise from its makers. A failure is printed, not thrown: the tests
+ * that need the tool are then skipped.
+ * @param {Tool} tool
+ */
+export async function installTool(tool) {
+  const folder = toolFolder(tool);
+  const draft = `${folder}.new`;
+  const name = `${tool.conda} for ${tool.platform}`;
+  await withLock(cacheFolder(), async () => {
+    if (findTool(tool) !== null) return;
+    for (const incomplete of [folder, draft]) rmSync(incomplete, { recursive: true, force: true });
+    await step(name, () => (findProgram('micromamba') === null ? downloadArchive(tool, draft) : installCondaPackage(tool, draft)));
+    renameSync(draft, folder);
+  }).catch((error) => say(`${name} can't be installed: ${error.message}`));
+}
+
+function installCondaPackage({ conda, platform }, folder) {
+  const args = ['create', '-y', '-p', folder, '--platform', platform, '--override-channels', '-c', 'conda-forge', '--no-deps', conda];
+  return run('micromamba', args, { timeoutMs: DOWNLOAD_MS });
+}
+
+async function downloadArchive({ archive, checksums }, folder) {
+  const name = path.basename(archive);
+  const sums = String(await download(new URL(checksums, archive)));
+  const bytes = await download(archive);
+  if (!sums.includes(`${createHash('sha256').update(bytes).digest('hex')}  ${name}`))
+    throw new SetupError(`${name} has the wrong checksum`);
+  const file = path.join(folder, name);
+  mkdirSync(folder);
+  writeFileSync(file, bytes);
+  await (name.endsWith('.zip') ? run('unzip', ['-q', name], { cwd: folder }) : run('tar', ['-xzf', name], { cwd: folder }));
+  rmSync(file);
+}
+
+async function download(url) {
+  const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_MS) }).catch(() => null);
+  if (!response?.ok) throw new SetupError(`${url} can't be downloaded. If micromamba is on PATH, the set-up uses conda-forge instead.`);
+  return Buffer.from(await response.arrayBuffer());
+}
