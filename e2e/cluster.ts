@@ -9,6 +9,7 @@ import { test as base, type ElectronApplication, expect, type Page } from '@play
 import { findEndpoint } from '../main/client/address';
 import { Connection } from '../main/client/connection';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
+import { killProcess, wasKilled } from '../scripts/setup/processes.mjs';
 import { hasSandbox } from '../scripts/start/sandbox.mjs';
 import { seasonFile } from '../scripts/start/season.mjs';
 import type { Answer } from '../shared/answers';
@@ -161,8 +162,8 @@ export class Cluster {
           ?.close(),
       )
       .catch(() => undefined);
-    const [, signal] = await ended;
-    return signal;
+    const [status, signal] = await ended;
+    return wasKilled(status, signal) ? 'SIGKILL' : signal;
   }
 
   /** Deletes the data of a closed kiosk. Its Chromium may still be writing, so this waits. */
@@ -176,8 +177,9 @@ export class Cluster {
     return connection.execute(request).finally(() => connection.close());
   }
 
-  /** Pauses or continues a kiosk's process. */
+  /** Pauses or continues a kiosk's process. On Windows it skips the rest of the test. */
   signal(id: number, signal: 'SIGSTOP' | 'SIGCONT'): void {
+    base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');
     this.kiosk(id).app.process().kill(signal);
   }
 
@@ -218,7 +220,7 @@ export class Cluster {
       [...[...this.windows.values()].map(({ child }) => child), ...this.headless].map(async (child) => {
         if (child.exitCode !== null || child.signalCode !== null) return;
         const ended = once(child, 'exit');
-        child.kill('SIGKILL');
+        killProcess(child);
         await ended;
       }),
     );

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { placeAtFreePorts } from './ports.mjs';
 import { hasDisplay } from './setup/libraries.mjs';
 import { ROOT } from './setup/paths.mjs';
+import { killProcess } from './setup/processes.mjs';
 import { giveUp, SetupError, say } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
@@ -165,7 +166,7 @@ class Stage {
     const { child } = this.windows.get(id);
     this.windows.delete(id);
     const ended = once(child, 'exit');
-    child.kill('SIGKILL');
+    killProcess(child);
     await ended;
   }
 
@@ -178,7 +179,7 @@ class Stage {
         if (child.exitCode !== null || child.signalCode !== null) return;
         const ended = once(child, 'exit');
         child.kill('SIGTERM');
-        const killer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS / 3);
+        const killer = setTimeout(() => killProcess(child), PATIENCE_MS / 3);
         await ended;
         clearTimeout(killer);
       }),

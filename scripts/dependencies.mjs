@@ -4,6 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { ROOT } from './setup/paths.mjs';
+import { resolveCommand } from './setup/processes.mjs';
 import { say } from './setup/report.mjs';
 
 /** Licences that are allowed in a program under MIT. Others need a decision. */
@@ -74,7 +75,9 @@ const GRAVE = ['high', 'critical'];
 export async function knownHoles(lock, registry) {
   const args = ['audit', '--json', ...(registry === undefined ? [] : ['--registry', registry])];
   // npm exits with 1 for any vulnerability.
-  const { stdout } = await execute('npm', args, { cwd: ROOT, timeout: AUDIT_MS, maxBuffer: AUDIT_BYTES_MAX }).catch((error) => error);
+  const { stdout } = await execute(...resolveCommand('npm', args), { cwd: ROOT, timeout: AUDIT_MS, maxBuffer: AUDIT_BYTES_MAX }).catch(
+    (error) => error,
+  );
   const found = parsed(stdout)?.vulnerabilities;
   if (found === undefined) return null;
   const holes = [];

@@ -4,10 +4,12 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { skipOnWindows } from '../shared/testing/platform';
 import { APP_VERSION } from '../shared/version';
 import { icnsOf, icoOf } from './dist/icons.mjs';
 import { chooseTargets } from './dist/targets.mjs';
 import { nodeIsRecent } from './setup/dependencies.mjs';
+import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { runtimeName } from './setup/runtime.mjs';
 import { holdDemo } from './start/demo.mjs';
@@ -30,6 +32,16 @@ describe('the set-up', () => {
   it('knows which Node is recent enough', () => {
     expect(['20.18.9', '18.20.0', '19.9.0'].map(nodeIsRecent)).toEqual([false, false, false]);
     expect(['20.19.0', '20.20.2', '22.0.0', '26.1.0'].map(nodeIsRecent)).toEqual([true, true, true, true]);
+  });
+
+  it.each([
+    ['Debian 12', 'libssl3', 'libasound2'],
+    ['Ubuntu 24.04', 'libssl3t64', 'libasound2t64'],
+  ])('knows the names of packages on %s', async (_, installed, name) => {
+    const status = path.join(folder, 'status');
+    await writeFile(status, `Package: apt\n\nPackage: ${installed}\n`);
+    expect(packageName({ name: 'libasound2', t64: true }, status)).toBe(name);
+    expect(packageName({ name: 'libnss3' }, status)).toBe('libnss3');
   });
 
   it('only takes the runtime from the fallback package', () => {
@@ -82,10 +94,11 @@ describe('the set-up', () => {
 });
 
 /** Only dpkg must not be interrupted: it would have to be repaired by hand. */
-it.each([
+it.for([
   ['apt-get', true],
   ['npm', false],
-])('Ctrl-C during %s: may it finish? %s', async (command, finishes) => {
+] as const)('Ctrl-C during %s: may it finish? %s', async ([command, finishes], context) => {
+  skipOnWindows(context, 'Windows has no signals');
   const script = `#!/bin/sh\ntrap 'touch finished; exit' INT\ntouch began\nwhile :; do sleep 0.01; done\n`;
   await writeFile(path.join(folder, command), script, { mode: 0o755 });
   const program = `import { run } from ${JSON.stringify(path.join(scripts, 'setup/command.mjs'))}; await run('${command}', []);`;
@@ -155,7 +168,7 @@ describe('npm start', () => {
     const said: string[] = [];
     vi.spyOn(process.stderr, 'write').mockImplementation((text) => said.push(String(text)) > 0);
     const remark = '[1:1219/225452.087020:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY';
-    const script = `console.error(${JSON.stringify(`${remark}\n${own}`)}); process.kill(process.pid, 'SIGSEGV')`;
+    const script = `console.error(${JSON.stringify(`${remark}\n${own}`)}); process.kill(process.pid, 'SIGKILL')`;
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'inherit', 'pipe'] });
     passOn(child, '[kiosk 1] ');
     await once(child, 'close');

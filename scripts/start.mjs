@@ -4,6 +4,7 @@ import path from 'node:path';
 import { createInterface as linesOf } from 'node:readline';
 import { createInterface } from 'node:readline/promises';
 import { hasDisplay } from './setup/libraries.mjs';
+import { wasKilled } from './setup/processes.mjs';
 import { giveUp, SetupError, say } from './setup/report.mjs';
 import { isFallback, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
@@ -125,10 +126,9 @@ function columnFor(id, asker, kiosks) {
 
 /** What became of a kiosk that has ended, and how to get it back. */
 function endText(id, { code, signal }) {
-  const what =
-    signal === 'SIGKILL'
-      ? 'was closed. That killed its process like a power cut, but no sale is lost'
-      : `has ${code === 0 ? 'left in order' : `ended (${signal ?? `status ${code}`})`}`;
+  const what = wasKilled(code, signal)
+    ? 'was closed. That killed its process like a power cut, but no sale is lost'
+    : `has ${code === 0 ? 'left in order' : `ended (${signal ?? `status ${code}`})`}`;
   return `\nKiosk ${id} ${what}. Restart it from another window, or with: npm run kiosk -- ${id}`;
 }
 

@@ -31,6 +31,13 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends xvfb xauth libgtk-3-0t64 libnss3 libasound2t64 libgbm1 libx11-xcb1 \
             poppler-utils zbar-tools
+      - name: Enlarge the screen, and turn off the printers so that tickets are PDF files
+        if: runner.os == 'Windows'
+        shell: powershell
+        continue-on-error: true
+        run: |
+          Stop-Service -Name Spooler -Force
+          Set-DisplayResolution -Width 1920 -Height 1080 -Force
       - run: node scripts/setup.mjs
       - name: Check that Electron is the official one, not the fallback
         id: electron

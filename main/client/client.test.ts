@@ -9,6 +9,7 @@ import { HELP_TEXT } from '../../shared/commandLine';
 import type { ShowAnswer } from '../../shared/commands/show';
 import type { EndpointRequest } from '../../shared/endpoint';
 import { type Request, requestSchema } from '../../shared/requests';
+import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
 import { answersIn, bundleClient, ProgramClient, type ProgramRun } from './testing/program';
@@ -66,7 +67,7 @@ async function impostor(onRequest: (message: EndpointRequest, socket: net.Socket
     socket.on('data', (chunk: Buffer) => lines.add(chunk));
     socket.on('error', () => {});
   });
-  server.listen(path.join(data, 'client.sock'));
+  server.listen(await endpointAddress(data));
   await once(server, 'listening');
   const close = async () => {
     for (const socket of sockets) socket.destroy();
@@ -253,7 +254,7 @@ describe('no kiosk', () => {
       `no kiosk is running in ${path.join(home, site.site, 'kiosk-1')}; start it with: npm run kiosk -- 1 --site ${file}`,
     );
     expect(await message('--site=site.json', '77', 'status')).toMatch(/^kiosk 77 is not in the site file .*; it names kiosks 1, 2, 3/);
-    expect(await message('1', 'status')).toMatch(/^there is no site file .*home\/demo\/site\.json; .*npm start/);
+    expect(await message('1', 'status')).toMatch(/^there is no site file .*home[\\/]demo[\\/]site\.json; .*npm start/);
     await writeFile(file, '{');
     expect(await message('--site', 'site.json', '1', 'status')).toMatch(/site\.json is invalid: not valid JSON/);
     data = path.join(home, site.site, 'kiosk-1');

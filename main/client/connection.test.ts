@@ -4,6 +4,7 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { endpointAddress } from './address';
 import { Connection } from './connection';
 
 let folder: string;
@@ -19,10 +20,11 @@ beforeEach(async () => {
     socket.on('error', () => {});
     socket.resume();
   });
-  server.listen(path.join(folder, 's'));
+  const address = await endpointAddress(folder);
+  server.listen(address);
   await once(server, 'listening');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  connection = await Connection.open(path.join(folder, 's'));
+  connection = await Connection.open(address);
 });
 afterEach(async () => {
   vi.useRealTimers();

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Answer } from '../../shared/answers';
 import { type EndpointReply, REQUEST_LINE_MAX } from '../../shared/endpoint';
+import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
@@ -77,7 +78,8 @@ async function open(service = obliging()): Promise<Raw> {
 }
 
 describe('the local endpoint', () => {
-  it('is a socket in the data folder that only its owner can use', async () => {
+  it('is a socket in the data folder that only its owner can use', async (context) => {
+    skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await open();
     expect(endpoint!.address).toBe(path.join(data, 'client.sock'));
     const found = await stat(endpoint!.address);
@@ -86,7 +88,8 @@ describe('the local endpoint', () => {
     expect(process.umask()).not.toBe(0o177);
   });
 
-  it('replaces the socket of a killed process, and is deleted when closed', async () => {
+  it('replaces the socket of a killed process, and is deleted when closed', async (context) => {
+    skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await writeFile(path.join(data, 'client.sock'), '');
     const client = await open();
     client.ask(1, { op: 'status' });
@@ -95,7 +98,8 @@ describe('the local endpoint', () => {
     await expect(stat(endpoint!.address)).rejects.toMatchObject({ code: 'ENOENT' });
   });
 
-  it("explains why it can't be opened", async () => {
+  it("explains why it can't be opened", async (context) => {
+    skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await mkdir(path.join(data, 'client.sock'));
     await expect(startEndpoint(data, obliging())).rejects.toThrow(/^the socket for local clients can't be opened at .*client\.sock \(/);
   });
@@ -265,8 +269,8 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
     endpoint = await startEndpoint(deep, obliging());
     const parent = path.dirname(endpoint.address);
     expect(Buffer.byteLength(endpoint.address)).toBeLessThanOrEqual(100);
-    expect((await stat(parent)).mode & 0o777).toBe(0o700);
-    expect((await stat(endpoint.address)).mode & 0o777).toBe(0o600);
+    expectMode(await stat(parent), 0o700);
+    expectMode(await stat(endpoint.address), 0o600);
     expect(await readFile(path.join(deep, 'endpoint'), 'utf8')).toBe(`${endpoint.address}\n`);
     expect(await findEndpoint(deep)).toBe(endpoint.address);
     const client = await Raw.open(endpoint.address);

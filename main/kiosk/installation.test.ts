@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectMode } from '../../shared/testing/platform';
 import { createSite } from '../site/create';
 import { installationFile } from '../site/folders';
 import { writeProvisioning } from '../site/provisioning';
@@ -41,7 +42,7 @@ describe('an unattended setup', () => {
     expect(installed).toEqual({ ok: true, value: expected });
     expect(await readInstallation(home)).toEqual({ ok: true, value: expected });
     expect(kioskOf(expected, home)).toEqual({ kiosk: 2, sitePath: path.join(home, 'gate', 'site.json') });
-    expect((await stat(installationFile(home))).mode & 0o777).toBe(0o600);
+    expectMode(await stat(installationFile(home)), 0o600);
     // The code is not saved anywhere.
     expect(await readFile(installationFile(home), 'utf8')).not.toContain('code');
   });

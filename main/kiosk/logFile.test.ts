@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } f
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { expectMode } from '../../shared/testing/platform';
 import { LOG_BYTES, LOG_FOLDER, LOGS_KEPT, LogFile } from './logFile';
 
 let data: string;
@@ -22,8 +23,8 @@ describe('the log file', () => {
     new LogFile(data).write('two 100 % %s');
     await ends('two 100 % %s\n');
     expect(read('kiosk.log')).toBe('one\ntwo 100 % %s\n');
-    expect(statSync(path.join(folder(), 'kiosk.log')).mode & 0o777).toBe(0o600);
-    expect(statSync(folder()).mode & 0o777).toBe(0o700);
+    expectMode(statSync(path.join(folder(), 'kiosk.log')), 0o600);
+    expectMode(statSync(folder()), 0o700);
   });
 
   it('has the last lines of a process that ended at once', async () => {

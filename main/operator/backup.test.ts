@@ -4,6 +4,7 @@ import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import { expectMode } from '../../shared/testing/platform';
 import { witnessFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
 import { runSite } from '../site/program';
@@ -50,7 +51,7 @@ describe('a backup', () => {
       out: expect.stringContaining(`slots 1 to ${LAST}, hash ${tickets.hash}`),
       error: expect.stringMatching(/^it is not encrypted/),
     });
-    expect((await stat(file)).mode & 0o777).toBe(0o600);
+    expectMode(await stat(file), 0o600);
     expect(await said(runAudit, file, '--site', site)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
   });
 

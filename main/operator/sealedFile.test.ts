@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AppliedEntry } from '../../shared/appliedEntry';
+import { expectMode } from '../../shared/testing/platform';
 import { newCode } from '../site/seal';
 import { audit } from './audit';
 import { writeExport } from './exportFile';
@@ -98,7 +99,7 @@ describe('an encrypted backup', () => {
     expect(await writeExport(file, { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 }, all(), null, CODE)).toMatchObject({
       ok: true,
     });
-    expect((await stat(file)).mode & 0o777).toBe(0o600);
+    expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();
     expect(await openSource(file)).toContain('is encrypted: add --code-file FILE');
@@ -116,7 +117,7 @@ describe('a code file', () => {
   it('is never overwritten, is readable only by its owner, and is refused if its code is too short', async () => {
     const file = path.join(root, 'code');
     expect(await writeCodeFile(file)).toBeNull();
-    expect((await stat(file)).mode & 0o777).toBe(0o600);
+    expectMode(await stat(file), 0o600);
     expect(await writeCodeFile(file)).toContain('already');
     expect(await readCodeFile(file, true)).toMatchObject({ ok: true, value: expect.stringMatching(/^(\w{5}-){3}\w{5}$/) });
     await writeFile(file, 'season 2026\n');

@@ -5,10 +5,14 @@ import os from 'node:os';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { IS_WINDOWS } from '../../shared/testing/platform';
+import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import { ask } from './ipp';
 
 /** A fake spooler that behaves as the test says, on its own socket. */
+
+skipAllBecause(IS_WINDOWS ? 'Windows has no CUPS' : null);
 
 let folder: string;
 let server: net.Server;

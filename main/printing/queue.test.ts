@@ -9,6 +9,7 @@ import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
 import type { PrinterState, PrintJobView } from '../../shared/printing';
 import type { SaleView } from '../../shared/service';
+import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import { PrintQueue } from './queue';
@@ -691,7 +692,7 @@ describe('the print queue with a real CUPS', () => {
     // Only the owner can read these files, and those of the queue. A file may disappear between the list and the check.
     await vi.waitFor(async () => {
       for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
-        if (entry.isFile()) expect((await stat(path.join(entry.parentPath, entry.name))).mode & 0o777, entry.name).toBe(0o600);
+        if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
     }, WAIT);
     expect(queue!.view().jobs[0]!.tickets).toHaveLength(3);
   });

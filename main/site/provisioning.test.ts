@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectMode } from '../../shared/testing/platform';
 import { loadBundle, loadSite } from './load';
 import { runSite } from './program';
 import {
@@ -124,9 +125,8 @@ describe('a provisioning file', () => {
     expect((await loadBundle(home, 2, contents.site.uid)).ok).toBe(true);
     expect((await loadTicketKey(home, 2, contents.site.uid)).ok).toBe(true);
     expect((await loadTicketPublicKeys(home)).ok).toBe(true);
-    for (const key of ['kiosk.key', 'tickets.key'])
-      expect((await stat(path.join(home, 'certificates/kiosk-2', key))).mode & 0o777, key).toBe(0o600);
-    expect((await stat(path.join(home, 'certificates/kiosk-2'))).mode & 0o777).toBe(0o700);
+    for (const key of ['kiosk.key', 'tickets.key']) expectMode(await stat(path.join(home, 'certificates/kiosk-2', key)), 0o600);
+    expectMode(await stat(path.join(home, 'certificates/kiosk-2')), 0o700);
     expect(await readdir(path.join(home, 'certificates'))).toEqual(['kiosk-2']);
     expect((await installProvisioning(contents, home)).ok).toBe(true);
     const other = { ...contents, site: { ...contents.site, uid: 'another0' } };
@@ -150,7 +150,7 @@ describe('npm run site -- provision', () => {
       const file = path.join(target, `stadium-kiosk-${id}.provision`);
       const text = await readFile(file, 'utf8');
       expect(await openProvisioning(text, line![1]!)).toMatchObject({ ok: true, value: { kiosk: id } });
-      expect((await stat(file)).mode & 0o777).toBe(0o600);
+      expectMode(await stat(file), 0o600);
       expect(text).not.toContain(line![1]!);
     }
   });

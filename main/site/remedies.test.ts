@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { withSlashes } from '../../shared/testing/platform';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 const COMMENT = /\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm;
@@ -9,7 +10,7 @@ it('no message of an installed kiosk mentions npm, which it does not have', asyn
   const found: string[] = [];
   for (const folder of ['main', 'shared', 'renderer', 'preload'])
     for (const name of await readdir(path.join(ROOT, folder), { recursive: true })) {
-      if (!/\.tsx?$/.test(name) || /\.test\.ts$|testing|simulator|^site\/remedies/.test(name)) continue;
+      if (!/\.tsx?$/.test(name) || /\.test\.ts$|testing|simulator|^site\/remedies/.test(withSlashes(name))) continue;
       const text = await readFile(path.join(ROOT, folder, name), 'utf8');
       if (text.replace(COMMENT, '').includes('npm run')) found.push(path.join(folder, name));
     }

@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseSite, type SiteFile } from '../../shared/site';
+import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { createAuthority, createKioskCertificate } from './authority';
 import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, serialOf, siteFileIn } from './load';
 import { runSite } from './program';
@@ -75,10 +76,11 @@ describe('create', () => {
       'kiosk.key',
       'tickets.key',
     ]);
-    const mode = async (...names: string[]) => ((await stat(path.join(folder, ...names))).mode & 0o777).toString(8);
-    expect(await mode('site.json')).toBe((0o644 & ~process.umask()).toString(8));
-    expect([await mode('authority', 'ca.key'), await mode('certificates', 'kiosk-2', 'kiosk.key')]).toEqual(['600', '600']);
-    expect([await mode('authority'), await mode('certificates', 'kiosk-2')]).toEqual(['700', '700']);
+    expectMode(await stat(path.join(folder, 'site.json')), 0o644 & ~process.umask());
+    for (const key of ['authority/ca.key', 'certificates/kiosk-2/kiosk.key']) {
+      expectMode(await stat(path.join(folder, key)), 0o600);
+      expectMode(await stat(path.join(folder, path.dirname(key))), 0o700);
+    }
     expect(await run('check', folder)).toMatchObject({
       status: 0,
       out: expect.stringContaining('no problems found (site.json and 5 bundles)'),
@@ -185,7 +187,7 @@ describe('create', () => {
     const done = await run('create', path.join(folder, 'site'), '--site', 'arena');
     expect(done).toMatchObject({
       status: 1,
-      error: expect.stringMatching(/can't be used \(ENOTDIR\): choose a folder that you can write to/),
+      error: expect.stringMatching(/can't be used \((ENOTDIR|EEXIST)\): choose a folder that you can write to/),
     });
   });
 
@@ -254,7 +256,7 @@ describe('signing keys', () => {
     const after = await keyOf('authority');
     expect(after).not.toBe(before);
     for (const kiosk of [1, 2, 3]) expect(await keyOf(`certificates/kiosk-${kiosk}`)).toBe(after);
-    expect((await stat(path.join(folder, 'certificates/kiosk-1/tickets.key'))).mode & 0o777).toBe(0o600);
+    expectMode(await stat(path.join(folder, 'certificates/kiosk-1/tickets.key')), 0o600);
     expect((await readFile(path.join(folder, 'tickets.pub'), 'utf8')).endsWith(list)).toBe(true);
     expect(await run('check', folder)).toMatchObject({ status: 0 });
     expect(await run('add', folder, '--kiosk', '4')).toMatchObject({ status: 0 });
@@ -385,7 +387,6 @@ describe('check and list', () => {
       (of) => writeFile(path.join(bundleFolder(of, 2), 'kiosk.crt'), 'x'),
       /kiosk\.crt can't be read: it is no PEM certificate/,
     ],
-    ['an open key', (of) => chmod(path.join(bundleFolder(of, 2), 'kiosk.key'), 0o644), /kiosk\.key can be read by others: chmod 600 it/],
     ['an authority without its key', (of) => rm(path.join(of, 'authority', 'ca.key')), /the authority in .* lacks ca\.key/],
     [
       'an authority of another key',
@@ -407,6 +408,17 @@ describe('check and list', () => {
     await copyOfModel();
     await spoil(folder);
     expect(await run('check', folder)).toMatchObject({ status: 1, out: '', error: expect.stringMatching(words) });
+  });
+
+  it('finds an open key', async (context) => {
+    skipOnWindows(context, 'Windows has no permission bits');
+    await copyOfModel();
+    await chmod(path.join(bundleFolder(folder, 2), 'kiosk.key'), 0o644);
+    expect(await run('check', folder)).toMatchObject({
+      status: 1,
+      out: '',
+      error: expect.stringMatching(/kiosk\.key can be read by others: chmod 600 it/),
+    });
   });
 
   it("an installed kiosk's folder only needs its own bundle", async () => {
@@ -514,7 +526,7 @@ describe('renew and revoke', () => {
     if (!before[1]!.ok || !after[1]!.ok) throw new Error('a bundle can not be loaded');
     expect(after[1]!.value.key).not.toBe(before[1]!.value.key);
     expect(after[1]!.value.ca).toBe(before[1]!.value.ca);
-    expect((await stat(path.join(bundleFolder(site, 2), 'kiosk.key'))).mode & 0o777).toBe(0o600);
+    expectMode(await stat(path.join(bundleFolder(site, 2), 'kiosk.key')), 0o600);
     expect((await run('renew', site)).out).toMatch(/^made new certificates for kiosks 1 2 3/);
     expect(await run('check', site)).toMatchObject({ status: 0 });
   });

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LedgerRecord } from '../../shared/reserves';
+import { skipOnWindows } from '../../shared/testing/platform';
 import { Store } from './store';
 
 const RECORDS: readonly LedgerRecord[] = [
@@ -124,7 +125,8 @@ describe('the ledger', () => {
     await expect(open()).rejects.toMatchObject({ fault: 'io' });
   });
 
-  it('stops the store if its counter can not be written', async () => {
+  it('stops the store if its counter can not be written', async (context) => {
+    skipOnWindows(context, 'Windows does not delete a folder with an open file');
     const store = await open();
     await rm(path.dirname(counter()), { recursive: true });
     await expect(store.record(RECORDS.slice(1))).rejects.toThrow(/ledger-/);

@@ -45,7 +45,8 @@ async function listen(key: string, what: string): Promise<net.Server> {
   });
 }
 
-function addressOf(name: string): string {
+/** Returns the address at which the holder of a lock listens on this system. */
+export function addressOf(name: string): string {
   if (process.platform === 'linux') return `\0${name}`;
   return process.platform === 'win32' ? `\\\\.\\pipe\\${name}` : path.join('/tmp', name);
 }

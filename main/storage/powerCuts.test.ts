@@ -5,9 +5,13 @@ import { type Ballot, compareBallots, type Slot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import type { JournalRecord, PersistedState } from '../../shared/journal';
 import type { Snapshot, SnapshotPart } from '../../shared/snapshot';
+import { IS_WINDOWS } from '../../shared/testing/platform';
+import { skipAllBecause } from '../../shared/testing/skip';
 import { Random } from '../simulator/random';
 import type { Store } from './store';
 import { Disk, MOUNT, mount, openStore } from './testing/disk';
+
+skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 200);
 const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);

@@ -5,8 +5,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { JournalRecord } from '../../shared/journal';
+import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { StorageError, Store, type StoreOptions } from './index';
 import { scan } from './line';
+import { addressOf } from './lock';
 import { writeThrough } from './segment';
 
 let root: string;
@@ -137,8 +139,8 @@ describe('the journal', () => {
 
   it('is readable by its owner alone', async () => {
     await fill([[accept(1)]]);
-    expect((await stat(options.folder)).mode & 0o777).toBe(0o700);
-    expect((await stat(journalFile())).mode & 0o777).toBe(0o600);
+    expectMode(await stat(options.folder), 0o700);
+    expectMode(await stat(journalFile()), 0o600);
   });
 
   it('stops for good at the first failed write, and says why', async () => {
@@ -159,7 +161,8 @@ describe('the journal', () => {
     await store.close();
   });
 
-  it('stops if its file was replaced while it was open', async () => {
+  it('stops if its file was replaced while it was open', async (context) => {
+    skipOnWindows(context, 'Windows does not replace an open file');
     const store = await Store.open(options);
     await store.append([accept(1)]);
     await cp(journalFile(), `${journalFile()}.copy`);
@@ -510,7 +513,7 @@ describe('a data folder', () => {
       .slice(0, 32)}`;
     const holder = spawn(process.execPath, [
       '-e',
-      `require('net').createServer().listen('\\0${name}', () => console.log('held')); setInterval(() => {}, 1e6)`,
+      `require('net').createServer().listen(${JSON.stringify(addressOf(name))}, () => console.log('held')); setInterval(() => {}, 1e6)`,
     ]);
     await once(holder.stdout, 'data');
     await expect(Store.open(options)).rejects.toThrow(/another process already uses/);

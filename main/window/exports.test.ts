@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { expectMode } from '../../shared/testing/platform';
 import { writeFresh } from './exports';
 
 let root: string;
@@ -16,6 +17,6 @@ it('exported files can be read only by their owner, and replace no others', asyn
   const second = await writeFresh(folder, '../../sales.csv', 'two');
   expect([first, second]).toEqual([path.join(folder, 'sales.csv'), path.join(folder, 'sales-2.csv')]);
   expect(await readFile(first, 'utf8')).toBe('one');
-  for (const file of [first, second]) expect((await stat(file)).mode & 0o777).toBe(0o600);
-  expect((await stat(folder)).mode & 0o777).toBe(0o700);
+  for (const file of [first, second]) expectMode(await stat(file), 0o600);
+  expectMode(await stat(folder), 0o700);
 });

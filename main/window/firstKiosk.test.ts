@@ -26,7 +26,7 @@ describe('the kiosk to open a window for', () => {
     await write(site, SITE);
     const folder = path.join(home, 'match', 'kiosk-1');
     expect(findKnown(['1', '--site', site], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
-    expect(findKnown(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe('/srv/k1');
+    expect(findKnown(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
 
   it('is the installed one if the command line allows that', async () => {

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { expectMode } from '../../shared/testing/platform';
 import { SettingsFile } from './settings';
 
 let folder: string;
@@ -30,7 +31,7 @@ describe('settings of the window', () => {
       sound: true,
       gate: null,
     });
-    expect((await stat(file)).mode & 0o777).toBe(0o600);
+    expectMode(await stat(file), 0o600);
   });
 
   it('are read from the file of an older program', async () => {

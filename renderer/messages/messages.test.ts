@@ -7,6 +7,7 @@ import { LOGGED_COMMANDS } from '../../shared/commands';
 import { PERMISSIONS } from '../../shared/constants';
 import { englishOf, type SaidCode, said } from '../../shared/said';
 import type { NotSelling } from '../../shared/service';
+import { withSlashes } from '../../shared/testing/platform';
 import { catalogues, LANGUAGES, type Language } from '.';
 
 type Leaf = string | ((...values: never[]) => string);
@@ -177,7 +178,9 @@ describe('refusals', () => {
 
 describe('components', () => {
   const folder = path.resolve(import.meta.dirname, '..');
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.tsx'));
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map(withSlashes)
+    .filter((name) => name.endsWith('.tsx'));
 
   it('the check finds texts between tags and in attributes', () => {
     expect(wordsIn('<p>Sold out</p>')).toEqual(['Sold out']);
@@ -244,7 +247,9 @@ describe('main', () => {
     const main = path.resolve(import.meta.dirname, '../../main');
     const found = readdirSync(main, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
-      .flatMap((name) => [...readFileSync(path.join(main, name), 'utf8').matchAll(made)].map(([, code]) => `${name}: ${code}`));
+      .flatMap((name) =>
+        [...readFileSync(path.join(main, name), 'utf8').matchAll(made)].map(([, code]) => `${withSlashes(name)}: ${code}`),
+      );
     expect(found.sort()).toEqual([
       'printing/cups.ts: spooler_silent',
       'site/provisioning.ts: file_unusable',

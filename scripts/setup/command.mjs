@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { resolveCommand } from './processes.mjs';
 import { SetupError } from './report.mjs';
 
 /** Lines of output in the message of a failed command. */
@@ -23,15 +24,13 @@ export function run(command, args, { cwd, env, timeoutMs } = {}) {
     };
     // Set this before the command starts, so that a signal never leaves it running alone.
     for (const signal of SIGNALS) process.once(signal, end);
-    const child = spawn(command, args, {
+    const child = spawn(...resolveCommand(command, args), {
       cwd,
       env: env ?? process.env,
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: timeoutMs,
       // A separate process group: signals from the terminal only reach it through this program.
       detached: process.platform !== 'win32',
-      // On Windows npm is a script and needs a shell. Other programs don't: a shell would split their paths at spaces.
-      shell: process.platform === 'win32' && command === 'npm',
     });
     let out = '';
     let all = '';

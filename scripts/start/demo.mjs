@@ -113,9 +113,9 @@ export function holdDemo() {
     } catch (error) {
       if (error.code !== 'EEXIST') throw error;
       const pid = Number(readFileSync(file, 'utf8'));
-      if (pid > 0 && isAlive(pid) && isStart(pid)) {
+      if (pid > 0 && pid !== process.pid && isAlive(pid) && isStart(pid)) {
         throw new SetupError(
-          `The demo site is running already (npm start, process ${pid}). Use its windows, or end it with Ctrl-C there first.`,
+          `The demo site is running already (npm start, process ${pid}). Use its windows, or end it with Ctrl-C there first. If that process is another program, delete ${file}.`,
         );
       }
       rmSync(file, { force: true });

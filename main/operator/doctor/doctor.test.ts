@@ -10,6 +10,7 @@ import type { Answer } from '../../../shared/answers';
 import type { PrinterState, PrinterView } from '../../../shared/printing';
 import type { KioskService } from '../../../shared/service';
 import type { SiteFile } from '../../../shared/site';
+import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
 import { startEndpoint } from '../../client/endpoint';
 import { PrivateMounts } from '../../kiosk/testing/mounts';
@@ -113,7 +114,8 @@ describe('the doctor', () => {
     });
   });
 
-  it('finds faults of certificate, keys and data folder', async () => {
+  it('finds faults of certificate, keys and data folder', async (context) => {
+    skipOnWindows(context, 'Windows has no permission bits');
     await runSite(['renew', folder, '--kiosk', '1', '--days', '10'], SILENT);
     expect(await find('certificate')).toMatchObject({
       state: 'warning',
@@ -259,7 +261,8 @@ describe('the doctor', () => {
     expect(await hasLetter('\u{10fffd}')).toBe(false);
   });
 
-  it('checks the printers like the kiosk does: one that is ready is enough', async () => {
+  it('checks the printers like the kiosk does: one that is ready is enough', async (context) => {
+    skipOnWindows(context, 'Windows has no CUPS');
     const printer = (name: string, state: PrinterState) => ({ name, label: `The ${name}`, isDefault: false, state, detail: null });
     const found = (...printers: readonly PrinterView[]) => checkPrinter({ printers: async () => printers });
     expect(await found(printer('box', 'ready'))).toEqual([{ name: 'printer', state: 'good', what: 'The box', remedy: null }]);

@@ -22,6 +22,7 @@ export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
 
 /** Why printing can't be tested on this machine; null if it can. */
 export function missingTools(): string | null {
+  if (process.platform !== 'linux') return 'a private CUPS is only set up on Linux';
   const missing = TOOLS.filter((file) => !existsSync(file));
   return missing.length === 0 ? null : `not installed here: ${missing.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
 }

@@ -1,0 +1,27 @@
+import { spawnSync } from 'node:child_process';
+
+/**
+ * Returns the program and the arguments to pass to spawn or execFile. On Windows npm is a batch file, which only cmd.exe can run.
+ * @param {string} command @param {readonly string[]} args
+ * @returns {[string, readonly string[]]}
+ */
+export function resolveCommand(command, args) {
+  return process.platform === 'win32' && command === 'npm' ? ['cmd.exe', ['/d', '/c', command, ...args]] : [command, args];
+}
+
+/**
+ * Kills a child process at once. On Windows this includes its descendants, because there Playwright starts Electron through cmd.exe.
+ * @param {import('node:child_process').ChildProcess} child
+ */
+export function killProcess(child) {
+  if (process.platform === 'win32') spawnSync('taskkill', ['/f', '/t', '/pid', String(child.pid)]);
+  else child.kill('SIGKILL');
+}
+
+/**
+ * Reports whether a process ended by killing itself. Windows has no signals, and reports exit status 1 instead.
+ * @param {number | null} status @param {string | null} signal
+ */
+export function wasKilled(status, signal) {
+  return signal === 'SIGKILL' || (process.platform === 'win32' && status === 1);
+}
