@@ -21,7 +21,7 @@ import { runSite } from '../../site/program';
 import { checkRuntime } from './checks';
 import { examine, runDoctor } from './doctor';
 import { checkFonts, hasLetter } from './fonts';
-import { checkPeer, checkPrinter } from './network';
+import { checkAddress, checkPeer, checkPrinter } from './network';
 
 let root: string;
 let folder: string;
@@ -188,27 +188,31 @@ describe('the doctor', () => {
   });
 
   it('finds hosts in the site file that lead to the wrong machine', async (context) => {
-    const hosts = async (...names: readonly string[]) =>
-      writeFile(siteFileIn(folder), JSON.stringify({ ...site, kiosks: site.kiosks.map((one, at) => ({ ...one, host: names[at]! })) }));
+    const hosts = (...names: readonly string[]) => {
+      site = { ...site, kiosks: site.kiosks.map((one, at) => ({ ...one, host: names[at]! })) };
+    };
+    // The whole examination would connect to the other kiosks' addresses, which are outside this machine.
+    const ownAddress = () => checkAddress(site, site.kiosks[0]!);
     expect(await find('address')).toMatchObject({ state: 'good' });
     const own = Object.values(os.networkInterfaces())
       .flat()
       .find((address) => address?.internal === false && address.family === 'IPv4')?.address;
     if (own === undefined) return skipBecause(context, 'this machine has no network');
     const remedy = expect.stringContaining(own);
-    await hosts(own, 'localhost', '203.0.113.7');
+    hosts(own, 'localhost', 'localhost');
+    await writeFile(siteFileIn(folder), JSON.stringify(site));
     expect(await find('address')).toMatchObject({ state: 'good', what: `${own} leads to this machine` });
     expect(await find('kiosk 2')).toMatchObject({ state: 'bad', what: 'localhost leads to this machine itself' });
-    await hosts('127.0.0.1', '203.0.113.8', '203.0.113.7');
-    expect(await find('address')).toMatchObject({ state: 'bad', what: "others can't reach this kiosk at 127.0.0.1", remedy });
-    await hosts('203.0.113.6', '203.0.113.8', '203.0.113.7');
-    expect(await find('address')).toMatchObject({
+    hosts('127.0.0.1', '203.0.113.8', '203.0.113.7');
+    expect(await ownAddress()).toMatchObject({ state: 'bad', what: "others can't reach this kiosk at 127.0.0.1", remedy });
+    hosts('203.0.113.6', '203.0.113.8', '203.0.113.7');
+    expect(await ownAddress()).toMatchObject({
       state: 'bad',
       what: expect.stringMatching(/^the site file says 203\.0\.113\.6, and this machine is/),
       remedy,
     });
-    await hosts('nowhere.invalid', '203.0.113.8', '203.0.113.7');
-    expect(await find('address')).toMatchObject({ state: 'warning', what: 'no name service knows nowhere.invalid', remedy });
+    hosts('nowhere.invalid', '203.0.113.8', '203.0.113.7');
+    expect(await ownAddress()).toMatchObject({ state: 'warning', what: 'no name service knows nowhere.invalid', remedy });
   });
 
   it('distinguishes a read-only disk from a wrong user', async (context) => {
