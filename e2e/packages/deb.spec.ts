@@ -229,6 +229,10 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
   expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
+  // Without user namespaces, the sandbox uses its SUID helper.
+  await site.cut(2);
+  await site.start(2, '--disable-namespace-sandbox');
+
   // A running kiosk takes new certificates from a new provisioning file.
   await site.site('renew', '--kiosk', '1');
   const newer = await site.site('provision', '--kiosk', '1', '--to', sticks);
