@@ -178,7 +178,8 @@ class Stage {
       left.map(async ({ child }) => {
         if (child.exitCode !== null || child.signalCode !== null) return;
         const ended = once(child, 'exit');
-        child.kill('SIGTERM');
+        if (process.platform === 'win32') killProcess(child);
+        else child.kill('SIGTERM');
         const killer = setTimeout(() => killProcess(child), PATIENCE_MS / 3);
         await ended;
         clearTimeout(killer);

@@ -72,7 +72,7 @@ describe('the fast checks of frequent messages', () => {
     const random = new Random(seed);
     for (let count = 0; count < COUNT; count += 1) {
       const value = malformed(random);
-      expect(isHot(value), `seed ${seed}: ${JSON.stringify(value)}`).toBe(false);
+      expect(isHot(value), `seed ${seed}, message ${count}`).toBe(false);
     }
   });
 });

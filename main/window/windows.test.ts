@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../shared/ipc';
 import { said } from '../../shared/said';
@@ -58,7 +59,7 @@ it('the session of all windows grants no permissions, and serves its files with 
   // From now on every new page is locked down.
   expect(world.app.listenerCount('web-contents-created')).toBe(1);
   expect(served('GET', PAGE_URL)).toEqual({
-    path: '/app/out/renderer/index.html',
+    path: path.resolve('/app/out/renderer/index.html'),
     mimeType: 'text/html; charset=utf-8',
     headers: { 'content-security-policy': CONTENT_SECURITY_POLICY, 'x-content-type-options': 'nosniff' },
   });
@@ -83,8 +84,8 @@ it('every window has the common web preferences and the preload script; a hidden
   await assistant();
   await new HiddenPage().use(async () => undefined, 1_000);
   expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([
-    { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
-    { ...PAGE_PREFERENCES, preload: '/app/out/preload/index.cjs' },
+    { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
+    { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
     { ...PAGE_PREFERENCES, javascript: false },
   ]);
 });
@@ -125,7 +126,7 @@ describe("the kiosk's window", () => {
   it('is opened once for each data folder, by a lock in its profile', async () => {
     world.first = false;
     expect(await openWindow(KIOSK)).toBeNull();
-    expect(world.asked).toEqual(['userData /data/kiosk-1/window', 'lock', 'exit 1']);
+    expect(world.asked).toEqual([`userData ${path.normalize('/data/kiosk-1/window')}`, 'lock', 'exit 1']);
     expect(world.windows).toEqual([]);
   });
 
