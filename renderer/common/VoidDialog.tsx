@@ -1,12 +1,13 @@
 import { type FormEvent, useState } from 'react';
 import { MAX_REASON_LETTERS } from '../../shared/constants';
+import { said } from '../../shared/said';
 import type { KioskView, SaleView } from '../../shared/service';
 import { refundOf } from '../../shared/takings';
 import { useAction } from '../api/useAction';
 import { messages } from '../messages';
 import { isAlone } from './alone';
 import { Dialog, DialogActions } from './Dialog';
-import { FaultLine } from './Fault';
+import { FaultLine, faultOfSaid } from './Fault';
 import { money } from './format';
 import { NetworkDialog } from './NetworkDialog';
 import { severalEvents } from './orderText';
@@ -46,16 +47,21 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
   const [kept, setKept] = useState<ReadonlySet<string>>(
     () => new Set(only === undefined ? [] : tickets.filter(({ event }) => event !== only).map(({ key }) => key)),
   );
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, fault, setFault, dialog } = useAction(onClose);
   const chosen = tickets.filter(({ key }) => !kept.has(key));
   const total = chosen.reduce((sum, { price }) => sum + price, 0);
   const left = tickets.reduce((sum, { price }) => sum + price, 0);
   const { cash, card } = refundOf(sale.payment, left, left - total, view.site.currency);
   const used = chosen.filter((ticket) => ticket.used).length;
   const ready = reason.trim() !== '' && chosen.length > 0;
+  const terms = `${sale.payment.kind} ${left}`;
+  const [knownTerms, setKnownTerms] = useState(terms);
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready || busy) return;
+    setKnownTerms(terms);
+    // The dialog follows the log, but the clerk may have counted out the old amount already.
+    if (terms !== knownTerms && fault?.code !== 'refund_changed') return setFault(faultOfSaid(said('refund_changed', sale.sale)));
     const answer = await run({
       op: 'void',
       sale: sale.sale,
