@@ -39,7 +39,7 @@ export class Reports {
     return exportCsv(query, language, {
       site: this.parts.site,
       locality: this.parts.locality(),
-      search: (what) => searchSales(what, { ...this.parts, unreported: () => [] }),
+      search: (what) => this.search(what),
       report: (what) => this.parts.salesTotals.report(what),
       shifts: (before, limit) => this.parts.tickets().shifts.list(before, limit),
     });
