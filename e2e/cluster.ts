@@ -188,6 +188,7 @@ export class Cluster {
    * notice in time and refuse the action.
    */
   async stallAtNextAction(id: number, others: readonly ChildProcess[]): Promise<void> {
+    base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');
     await this.kiosk(id).app.evaluate(
       (_electron, pids) => {
         const { promises } = process.getBuiltinModule('node:fs');

@@ -189,7 +189,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('cut off with a card sale on its way, and then dead: sold once, by card, and printed once', async () => {
     const order = { lines: [line(MATCH, 'Adult', 3)], pay: 'card' } as const;
     await fillCart(page(3), order);
-    for (const other of [1, 2]) cluster.signal(other, 'SIGSTOP');
+    await cluster.stallAtNextAction(3, [cluster.kiosk(1).child, cluster.kiosk(2).child]);
     await page(3).locator('.sell-button').click();
     await page(3).getByRole('button', { name: 'Approved: sell' }).click();
     await expect(result(page(3))).toHaveAttribute('data-state', 'checking');

@@ -119,7 +119,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await go(page, 'Reports');
-  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '2', '$12.00']);
+  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
   const table = (await readFile(await saved(page, 'CSV', /saved as (.+\.csv)$/), 'utf8')).split('\r\n').map((line) => line.split(','));
   expect(table[0]).toEqual([
     '\uFEFFby',

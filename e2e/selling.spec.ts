@@ -207,7 +207,10 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
   const { app, page } = cluster.kiosk(leader);
   await page.getByRole('button', { name: '4', exact: true }).click();
   // The others are paused while the sale is in the leader's journal, so its outcome is unknown.
-  for (const id of others) cluster.signal(id, 'SIGSTOP');
+  await cluster.stallAtNextAction(
+    leader,
+    others.map((id) => cluster.kiosk(id).child),
+  );
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await expect(result(page)).toContainText('Checking');

@@ -114,7 +114,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await three.selling(1);
   await steady('a kiosk has died');
   await page.getByRole('button', { name: '4', exact: true }).click();
-  three.signal(2, 'SIGSTOP');
+  await three.stallAtNextAction(1, [three.kiosk(2).child]);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await steady('checking');
