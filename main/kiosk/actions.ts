@@ -188,7 +188,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     this.nextWrite ??= this.writing
       .then(() => {
         this.nextWrite = null;
-        return writeDurably(this.file, () => JSON.stringify(commands()));
+        return writeDurably(this.file, JSON.stringify(commands()));
       })
       .then(
         () => null,

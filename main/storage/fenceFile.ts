@@ -36,7 +36,7 @@ export async function readFences(folder: string): Promise<FencesByKind> {
 /** Replaces the fences in a data folder, and resolves once they are durable. Calls must not overlap. @throws StorageError */
 export async function writeFences(folder: string, fences: FencesByKind): Promise<void> {
   const file = path.join(folder, FILE);
-  await writeDurably(file, () => `${JSON.stringify(fences)}\n`).catch((error: unknown) => {
+  await writeDurably(file, `${JSON.stringify(fences)}\n`).catch((error: unknown) => {
     throw ioError('write', file, error);
   });
 }

@@ -39,7 +39,9 @@ const SEGMENT_BYTES = 4 * 1024 * 1024;
 const MARKER = 'journal.exists';
 /** What a kiosk keeps in its data folder. */
 const CONTENTS =
-  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.json'.split(' ');
+  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.json actions.json fences.json'.split(
+    ' ',
+  );
 const INCARNATION_BYTES = 8;
 /** Size of the pages in which the history is read. */
 const APPLIED_BYTES = 512 * 1024;
