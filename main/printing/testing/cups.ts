@@ -1,4 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
@@ -148,7 +148,7 @@ AccessLog ${at('access_log')}
 ErrorLog ${at('error_log')}
 PageLog ${at('page_log')}
 Sandboxing relaxed
-SystemGroup ${process.getuid?.() === 0 ? 'root' : String(process.getgid?.() ?? '')}
+SystemGroup ${execFileSync('id', ['-gn'], { encoding: 'utf8' }).trim()}
 ${process.getuid?.() === 0 ? 'User lp\nGroup lp' : ''}
 `;
   }
