@@ -16,7 +16,6 @@ export const installChoicesSchema = z.strictObject({
   /** Null is "PDF to a folder". */
   printer: z.string().max(200).nullable(),
 });
-export type InstallChoices = z.infer<typeof installChoicesSchema>;
 
 /** A provisioning file, and for which kiosk it is. */
 export interface FoundFile {
@@ -38,7 +37,7 @@ export interface AssistantState {
   readonly printers: readonly PrinterView[];
 }
 
-/** The kiosk of a provisioning file that its code has opened. */
+/** The kiosk that a provisioning file is for, once the file has been opened with its code. */
 export interface OpenedFile extends Omit<FoundFile, 'text'> {
   readonly place: string;
 }

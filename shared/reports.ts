@@ -46,7 +46,7 @@ export interface Figures {
   readonly sales: number;
   readonly tickets: number;
   readonly cents: number;
-  /** A sale counts when its last ticket is refunded. */
+  /** The number of fully refunded sales. Each counts at the time its last ticket is refunded. */
   readonly backSales: number;
   readonly backTickets: number;
   readonly backCents: number;

@@ -64,7 +64,6 @@ export interface CertificateView {
 export interface PendingView {
   readonly requestId: string;
   readonly op: Command['op'];
-  readonly clerk: string;
   /** ms since 1970, by this kiosk's clock. */
   readonly at: number;
   /** cancel: the request to cancel. */

@@ -11,7 +11,7 @@ import { writeDurably } from '../storage/files';
 import { refusing } from './commands/answers';
 import { commandView } from './logEntryView';
 
-/** An action that is not acknowledged within this time is listed for the screen. */
+/** An action that the page has not acknowledged this long after `save` counts as delayed, and appears in `view`. */
 export const DELAYED_MS = 2_000;
 /** The shortest time from one attempt to the next. */
 export const RETRY_MS = 500;
@@ -101,6 +101,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     if (action !== undefined && action.response !== null && isVisible(action.clerk)) this.forget(id, action);
   }
 
+  /** Returns the delayed actions of the clerks for whom `isVisible` is true. */
   view(isVisible: (clerk: string) => boolean): ActionsView {
     const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
       // A cancellation appears as the state of its target.
@@ -110,7 +111,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     return { version: this.version, actions };
   }
 
-  /** @param attempt null for an action of an earlier process */
+  /** Registers an action and starts it. @param attempt null for an action of an earlier process */
   private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressAnswer) => this.update(action, { progress, delayed: true });
@@ -137,7 +138,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     const command = action.command!;
     for (let response = first; ; ) {
       const cancellation = this.findCancellation(command.requestId);
-      // A cancellation also undoes a sale that has just succeeded.
+      // A cancellation also undoes a sale that has just succeeded, so an earlier response is out of date.
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
@@ -146,7 +147,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     }
   }
 
-  /** A clerk who closes a waiting dialog and fills it in again means the same action. Only equal sales are common. */
+  /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
     const fingerprint = (of: Command) => canonicalJson([of.op, loggedDefinitionOf(of.op).logged(of as never)]);
     const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);

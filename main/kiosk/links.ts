@@ -91,7 +91,7 @@ export class Links {
         if (this.printers.onMessage(from.kiosk, message) || this.ports.takes(from.kiosk, message)) return;
         input({ type: 'message', from, message });
       },
-      // The sentence may tell of a fence, which has to be durable first.
+      // The message may mention a fence, so it is logged only when that fence is durable.
       onRefused: (sentence) => void fences.flush().then(() => log(sentence)),
     });
     // If the kiosk failed meanwhile, it stays up without links.

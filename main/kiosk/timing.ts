@@ -32,7 +32,7 @@ export const FENCE_MS = 5_000;
 export const JUST_OPENED_MS = 10_000;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
-/** Before that, it waits at most this long for pages that are being printed. */
+/** Before the hand-over, `stop` waits at most this long for pages that are being printed. */
 export const STOP_PRINTING_MS = 4_000;
 /** This long after `stop`, the kiosk exits without waiting for anything else. */
 export const STOP_MS = 8_000;

@@ -66,7 +66,6 @@ export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
     pending: replica.pending.map((command) => ({
       requestId: command.requestId,
       op: command.op,
-      clerk: command.clerk,
       at: command.at,
       target: command.op === 'cancel' ? command.target : null,
     })),

@@ -49,7 +49,7 @@ const pageRequest = requestSchema.refine(
 ) as z.ZodType<PageRequest>;
 /** A printer of null means "PDF to a folder". */
 const printChoice = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
-/** By default all tickets of the sale. */
+/** Without `tickets`, all tickets of the sale are printed. */
 const printOrder = printChoice.extend({ sale: saleIdSchema, tickets: ticketsSchema.optional(), receipt: z.boolean().optional() });
 
 /** Who may change each setting. */
@@ -67,7 +67,7 @@ const oneSetting = settingsSchema
   Partial<Settings>
 >;
 
-/** The routes that the page needs for its first picture. They are served while the kiosk is still starting. */
+/** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
 export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' | 'session'>, settings: SettingsFile, mode: WindowMode) {
   let kept = { till: EMPTY_TILL, clerk: '' };
   return {
@@ -123,7 +123,7 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
 
     /** Each command has a permission of its own (shared/commands), which the session checks. */
     execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
-    /** The same with a manager's PIN, which can also stop a locked kiosk. */
+    /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
     approve: route(
       ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
       z.strictObject({ request: pageRequest, approval: signInSchema }),

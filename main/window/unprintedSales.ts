@@ -116,7 +116,7 @@ export class UnprintedSales {
 }
 
 /** Whether a valid ticket was never claimed for printing, or nobody knows what became of it. */
-export function isUnprinted({ items }: SaleView): boolean {
+function isUnprinted({ items }: SaleView): boolean {
   return items.some(
     ({ cancelled, printed, confirmed, states }) =>
       cancelled !== true && states.some((state, place) => state !== 'void' && (printed[place] === 0 || !confirmed[place])),

@@ -31,7 +31,7 @@ export async function call<N extends RouteName>(route: N, ...[argument]: Argumen
   return reply.value as Result<N>;
 }
 
-/** Calls a route whose result nobody needs. A refusal means that the screen was locked in the meantime, and is ignored. */
+/** Calls a route whose result nobody needs. All errors are ignored, such as the refusal after the screen was locked. */
 export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>): void {
   call(route, ...argument).catch(() => undefined);
 }

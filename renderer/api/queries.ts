@@ -21,14 +21,14 @@ notifyManager.setScheduler(queueMicrotask);
 
 /** The main process sends each new result of these routes. */
 const PUSHED: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
-/** These are loaded before the first picture, and kept. */
+/** These are loaded before the first render, and stay cached while no screen uses them. */
 export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
 
 for (const route of PUSHED) queryClient.setQueryDefaults([route], { staleTime: 'static', structuralSharing: keepNewer });
 for (const route of PRELOADED)
   queryClient.setQueryDefaults([route], { ...queryClient.getQueryDefaults([route]), staleTime: 'static', gcTime: Infinity });
 
-/** A response and a push may overtake each other. */
+/** Keeps the result with the higher version, because a response and a push may arrive out of order. */
 function keepNewer(old: unknown, next: unknown): unknown {
   const version = (data: unknown) => (data as { version: number } | undefined)?.version ?? 0;
   return version(old) > version(next) ? old : replaceEqualDeep(old, next);
@@ -49,7 +49,7 @@ export function useSaleView(id: string | null) {
   return useQuery({ ...routeQuery('sale', id ?? ''), enabled: id !== null }).data ?? null;
 }
 
-/** Calls a route that changes something on this machine. Changes of the log take `useAction`. */
+/** Calls a route that changes something on this machine. To change the log, use `useAction`. */
 export function useCall<N extends Exclude<RouteName, 'execute' | 'approve'>>(route: N) {
   return useMutation({ mutationFn: (argument: Argument<N>) => call(route, ...([argument] as Arguments<N>)) });
 }

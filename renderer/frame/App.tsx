@@ -66,7 +66,7 @@ export function App() {
   return <Notice kind="loading" title={messages.state.loading} />;
 }
 
-/** The whole window. Nothing of one session stays in the page for the next, apart from the choice of screen. */
+/** The whole window. The state here outlives a session. The state of `Counter` is dropped at each lock or change of clerk. */
 function Kiosk({ view }: { view: KioskView }) {
   const [screen, setScreen] = useState<Screen>(firstScreen(view.kiosk.id));
   const [settingUp, setSettingUp] = useState(false);

@@ -11,7 +11,7 @@ export type Freshness = NonNullable<Result<'freshness'>>;
 export function useFreshness(looking: boolean): Freshness | null {
   const { data = null } = useQuery({
     ...routeQuery('freshness'),
-    // A key of its own, so that the next look does not begin with an old result.
+    // The key changes with `looking`, which drops the old result before polling starts again.
     queryKey: ['freshness', looking],
     enabled: looking,
     staleTime: 'static',

@@ -52,7 +52,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const search = useSearch(filter);
   const found = search.settled ? search.sales : null;
   const listed = shownSale(chosen, found, filters.text);
-  // It also follows the log after it has left the list.
+  // The selected sale has its own query, so that it stays up to date after it has left the list.
   const shown = useSaleView(listed?.sale ?? null) ?? listed;
   const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
   useScan((text) => set({ text }));

@@ -27,7 +27,7 @@ export interface Sale {
   readonly unseen: boolean;
   /** The last sale was undone here, so this clerk gives the money back. */
   readonly undoneHere: boolean;
-  /** Undoes a sale without a reason. Resolves with true if that takes a reason or a manager. */
+  /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
   undo(sale: string): Promise<boolean>;
   /** Says "Checking" while an undo is delayed. */
   readonly dialog: ReactNode;
@@ -40,7 +40,7 @@ export interface Sale {
 export function useSale(view: KioskView, ordering: boolean): Sale {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumed, last }] = useState(rememberedTill);
-  /** Null until something happens: then the last sale before the reload is shown. */
+  /** Null at first, unless a sale is resumed. While it is null, the last sale from before the reload or lock is looked up. */
   const [saved, setState] = useState<SaleState | null>(resumed && { kind: 'selling', pending: resumed });
 
   const current = useSaleView(saved === null ? last : saved.kind === 'sold' ? saved.sold.sale : null);

@@ -25,7 +25,7 @@ export interface ConfirmResult extends Applied<'confirm'> {
  */
 export const confirm = {
   op: 'confirm',
-  // Clerks print through the print queue. One who could take a claim back would get a second original.
+  // Clerks print only through the print queue. A clerk who could make and release claims could print a second original.
   permission: 'operator',
   notDone: 'noted',
   request,

@@ -5,7 +5,7 @@ import type { Permission } from '../constants';
 import type { NotDone } from '../said';
 import type { RequestId } from './fields';
 
-/** What a command at the window needs: a permission, any signed-in clerk, or the operator, whom no PIN replaces. */
+/** What a command at the window needs: a permission, any signed-in clerk, or the operator (a manager's PIN is not enough). */
 export type Needed = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, with the open shift. */

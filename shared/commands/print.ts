@@ -22,7 +22,7 @@ export type PrintAnswer = AnswerOf<PrintResult>;
  */
 export const print = {
   op: 'print',
-  // Clerks print through the print queue. One who could take a claim back would get a second original.
+  // Clerks print only through the print queue. A clerk who could make and release claims could print a second original.
   permission: 'operator',
   notDone: 'printed',
   request,

@@ -97,7 +97,10 @@ export async function examine(kiosk: number, siteFile: string, givenData: string
 const DISK_MS = 20_000;
 
 function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly Check[]> {
-  const check = async () => [await checkData(data, uid, kiosk), await checkSpace(data), await checkSpeed(data), await checkLedger(data, uid)].filter((found) => found !== null);
+  const check = async () =>
+    [await checkData(data, uid, kiosk), await checkSpace(data), await checkSpeed(data), await checkLedger(data, uid)].filter(
+      (found) => found !== null,
+    );
   return withTimeout(check(), DISK_MS, `checking ${data}`).catch((error: unknown) => {
     if (!(error instanceof TimeoutError)) throw error;
     return [bad('disk', error.message, 'check the disk, or replace it')];

@@ -3,10 +3,10 @@ import type { RouteArgument } from '../../../shared/ipc';
 import type { AssistantRoutes } from '../firstStart';
 import type { KioskRoutes } from '../routes';
 
-/** What one request of a page takes; all else is refused. */
+/** Describes the argument that a route accepts. */
 export interface RouteCase<A> {
   readonly good: A;
-  /** Members of it that may be left out. */
+  /** The optional fields of the argument. */
   readonly optional?: readonly string[];
   /** Its schema takes any short text. */
   readonly anyText?: true;
@@ -64,12 +64,12 @@ export const ASSISTANT_CASES: { readonly [N in keyof AssistantRoutes]: RouteCase
   finish: { good: { kioskMode: true, printsAtOnce: true, startAtLogin: true, language: 'en', printer: null } },
 };
 
-/** Longer than anything that a page has to say. */
+/** A length that exceeds the limit of every schema. */
 const HUGE = 5 * 1024 * 1024;
 
 const EMPTY: ReadonlySet<string> = new Set(['nothing in it', 'a date']);
 
-/** What a page that is no longer ours may send instead, as far as it can cross at all: named, and none of it good for anything. */
+/** Invalid arguments that a compromised page could send over IPC, each with a name. */
 export function hostileArguments({
   good,
   optional = [],
@@ -94,7 +94,7 @@ export function hostileArguments({
   if (!anyText) wrong.push(['a text', '../../../etc/passwd']);
   if (typeof good !== 'object' || good === null) return wrong;
   const fields = Object.entries(good);
-  // Where all may be left out, nothing is something that it takes.
+  // If all fields are optional, an empty argument is valid.
   if (fields.every(([field]) => optional.includes(field))) wrong.splice(0, wrong.length, ...wrong.filter(([name]) => !EMPTY.has(name)));
   for (const [field] of fields) {
     if (!optional.includes(field)) wrong.push([`without ${field}`, Object.fromEntries(fields.filter(([other]) => other !== field))]);
