@@ -273,14 +273,15 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
 
 /** Opens the list of unfinished sales. */
 export async function look(page: Page) {
-  await page.getByRole('button', { name: 'View', exact: true }).click();
+  // It may open by itself at any moment, and would then cover the button.
+  await page.locator('.notices-open').dispatchEvent('click');
   return page.getByRole('dialog', { name: 'Messages' });
 }
 
 /** Prints a sale from the list of unfinished sales. If it was answered while its kiosk was away, it also has to be dismissed. */
 export async function printOpen(page: Page, open: Locator, sale: string): Promise<void> {
   const row = open.locator('.open-row', { hasText: `Sale ${sale} ·` });
-  const answered = (await row.getAttribute('data-testid', { timeout: SLOW_MS })) === 'asked-sale';
+  const answered = (await row.getAttribute('data-testid', { timeout: SLOW_MS })) === 'delayed-action';
   await row.getByRole('button', { name: /^Print/ }).click();
   await print(page);
   if (answered) await row.getByRole('button', { name: 'OK' }).click();
@@ -299,7 +300,8 @@ export async function readAnswers(page: Page): Promise<void> {
   await expect(async () => {
     if (await strip.isVisible()) {
       const open = await look(page);
-      for (const row of await open.getByTestId('asked-sale').all()) await row.getByRole('button', { name: 'OK' }).click({ timeout: 1_000 });
+      for (const row of await open.getByTestId('delayed-action').all())
+        await row.getByRole('button', { name: 'OK' }).click({ timeout: 1_000 });
       await open.getByRole('button', { name: 'Close' }).click();
     }
     await expect(strip).toBeHidden({ timeout: 1_000 });

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { likelyCash } from '../renderer/sell/tender';
+import { call } from './api';
 import { auditLog, wholeLog } from './books';
 import {
   type Clerk,
@@ -106,14 +107,18 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   });
 
   await test.step('everybody signs in, chooses a printer and opens a shift with a float', async () => {
-    await signIn(page(2), CLERKS[2]);
-    await signIn(page(3), CLERKS[3]);
+    await neverLock(page(1));
+    for (const kiosk of [2, 3] as const) {
+      await signIn(page(kiosk), MANAGER);
+      await neverLock(page(kiosk));
+      await call(page(kiosk), 'signOut');
+      await signIn(page(kiosk), CLERKS[kiosk]);
+    }
     // One kiosk has a ticket printer. The others save tickets as PDF files.
     await printTo(page(1), 'PDF to a folder');
     await printTo(page(2), 'The front printer');
     await printTo(page(3), 'PDF to a folder');
     for (const kiosk of KIOSKS) {
-      await neverLock(page(kiosk));
       day.tills[kiosk].shift = await openShift(page(kiosk), FLOATS[kiosk]);
       await go(page(kiosk), 'Sell');
     }
@@ -198,16 +203,11 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     // Alone, the kiosk can't confirm any of its recent sales.
     const row = open.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
     await expect(row).toHaveAttribute('data-state', 'checking');
-    const again = row.getByRole('button', { name: 'Send again' });
-    await again.click();
     await expect(row).toContainText('not known yet');
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
     await cluster.selling(3);
-    await expect(async () => {
-      if (await again.isVisible()) await again.click({ timeout: 500 }).catch(() => undefined);
-      await expect(row).toHaveAttribute('data-state', 'sold', { timeout: 1_000 });
-    }).toPass({ timeout: SLOW_MS });
-    const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+)/.exec((await row.textContent()) ?? '') ?? [];
+    await expect(row).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
+    const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
     day.book(3, order, { sale, tickets: numbersIn(tickets), total: totalOf(order), change: 0 });
     await printOpen(page(3), open, sale);
     await open.getByRole('button', { name: 'Close' }).click();

@@ -62,6 +62,8 @@ async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting
   await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
   resume(cluster);
   await expect(outcome).toBeVisible();
+  // The outcome counts as seen once the clerk is back.
+  await page.keyboard.press('Shift');
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
   expect(await requestsInLog(cluster)).toBe(before + 1);
 }
@@ -120,7 +122,22 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await go(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
   await stalled(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
-  await execute(page, { op: 'admit', code: tickets[1]!.code });
+  // The next guest does not wait for a delayed scan, and is not shown its outcome.
+  await stallNextChange(cluster);
+  for (const [code, shown] of [
+    [tickets[1]!.code, 'wait'],
+    ['not a ticket', 'bad'],
+  ] as const) {
+    await page.getByLabel('Scan a ticket').fill(code);
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', shown);
+  }
+  resume(cluster);
+  await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
+  await expect(dialog(page)).toBeHidden();
+  await tidy(page, 'delayed scan');
+  await page.screenshot({ path: test.info().outputPath('gate.png') });
+  await button(page, 'OK').click();
   await page.locator('.gate-form .segment').nth(1).click();
   await scan(tickets[1]!.code, 'Checked out');
 
@@ -233,4 +250,16 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
   await look('outcome');
   expect((await call(page, 'view')).desk.shift).toMatchObject({ expected: 15_000 });
+  await button(page, 'OK').click();
+
+  // The clerk has walked away, and the screen locks over the outcome.
+  await go(page, 'Shift');
+  await stallNextChange(cluster);
+  await (await fillDrawerDialog(page, 'Pay in', 700)).click();
+  await expect(checking(page)).toBeVisible();
+  resume(cluster);
+  await expect(page.getByTestId('toast')).toContainText('$7.00 paid in');
+  await call(page, 'lock');
+  await signIn(page, 'Ann', '1111');
+  await expect(page.getByTestId('delayed-action')).toContainText('Done · $7.00 paid in');
 });

@@ -1,5 +1,8 @@
 import type { Answer, LoggedCommand, ProgressAnswer } from './answers';
 
+/** An action counts as delayed if the clerk has not seen its outcome after this time. */
+export const DELAYED_MS = 2_000;
+
 /** A command without its result, and without secrets. */
 export type CommandView = Omit<LoggedCommand, 'result'>;
 

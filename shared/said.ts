@@ -263,6 +263,7 @@ export const ENGLISH = {
   no_permission: () => "you don't have permission for this; ask a manager to sign in",
   operator_only: () => 'only the operator can do this; use the command-line client',
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
+  outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
   still_checking: () => 'the same action is still being checked; wait for its outcome',
   action_unsaved: (code: string) => `nothing was done, because this kiosk can't write to its disk (${code}); call the operator`,
   not_leading: (kiosk: KioskId) => `kiosk ${kiosk} has not become the leader; check that it is running, and try again`,

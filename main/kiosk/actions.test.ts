@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { DELAYED_MS } from '../../shared/actions';
 import type { Answer, Reason } from '../../shared/answers';
 import type { Command } from '../../shared/values';
-import { Actions, DELAYED_MS, RETRY_MS, type Resubmit } from './actions';
+import { Actions, RETRY_MS, type Resubmit } from './actions';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
@@ -81,6 +82,12 @@ it('continues after a restart, even if the outcome was known but not seen', asyn
   const { actions, resubmit } = start(DONE);
   await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: DONE }]);
   expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, true, expect.anything());
+});
+
+it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
+  await start().run(PAY_OUT, () => DONE);
+  const { actions } = start(refusal('expired'));
+  await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
 });
 
 it('says that nothing was done only when no restart can send the command', async () => {

@@ -1,18 +1,16 @@
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { ActionsView } from '../../shared/actions';
+import { DELAYED_MS } from '../../shared/actions';
 import type { Answer, ProgressAnswer, Reason, Refusal } from '../../shared/answers';
-import { loggedDefinitionOf } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
-import { canonicalJson } from '../../shared/hash';
 import { say } from '../../shared/said';
 import { type Command, commandSchema } from '../../shared/values';
 import { writeDurably } from '../storage/files';
+import { contentsOf } from '../tickets';
 import { refusing } from './commands/answers';
 import { commandView } from './logEntryView';
 
-/** An action that the page has not acknowledged this long after `save` counts as delayed, and appears in `view`. */
-export const DELAYED_MS = 2_000;
 /** The shortest time from one attempt to the next. */
 export const RETRY_MS = 500;
 
@@ -96,16 +94,16 @@ export class Actions extends EventEmitter<{ change: [] }> {
   }
 
   /** Forgets an action whose outcome a clerk has seen. `isVisible` says whose actions that clerk may see. */
-  acknowledge(id: RequestId, isVisible: (clerk: string) => boolean): void {
+  acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): void {
     const action = this.byId.get(id);
-    if (action !== undefined && action.response !== null && isVisible(action.clerk)) this.forget(id, action);
+    if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
   }
 
   /** Returns the delayed actions of the clerks for whom `isVisible` is true. */
-  view(isVisible: (clerk: string) => boolean): ActionsView {
+  view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
     const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
       // A cancellation appears as the state of its target.
-      if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk)) return [];
+      if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
       return [{ command: commandView(command), response, progress, cancelling: this.findCancellation(id) !== undefined }];
     });
     return { version: this.version, actions };
@@ -143,15 +141,16 @@ export class Actions extends EventEmitter<{ change: [] }> {
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
       response = await this.resubmit(command, first === null, onProgress);
+      // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
+      if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...say('outcome_forgotten') };
       if (!isFinal(response)) await pause;
     }
   }
 
   /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
-    const fingerprint = (of: Command) => canonicalJson([of.op, loggedDefinitionOf(of.op).logged(of as never)]);
     const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
-    return command.op !== 'buy' && open.some((other) => fingerprint(other) === fingerprint(command));
+    return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && contentsOf(other) === contentsOf(command));
   }
 
   private findCancellation(id: RequestId): Action | undefined {

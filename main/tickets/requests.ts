@@ -70,6 +70,7 @@ export class Requests {
   }
 }
 
-function contentsOf(command: Command): string {
+/** Returns what a command asks for, as text. Two commands that mean the same have the same text. */
+export function contentsOf(command: Command): string {
   return canonicalJson([command.op, ...meaningOf(command).contents(command)]);
 }

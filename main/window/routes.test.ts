@@ -44,7 +44,10 @@ function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
           return activeClerk(desk);
         },
       },
-      actions: { view: (isVisible: (clerk: string) => boolean) => ['ann', 'bob'].filter(isVisible) },
+      actions: {
+        view: (isVisible: (...action: string[]) => boolean) =>
+          ['ann void', 'bob buy', 'bob void'].filter((action) => isVisible(...action.split(' '))),
+      },
     },
     queue: {
       view: () => ({
@@ -125,9 +128,10 @@ it('the view has customers’ names only for clerks who sell, and the drawer onl
   }
 });
 
-it('clerks see their own actions, and managers see all', async () => {
-  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject({ value: ['ann'] });
-  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject({ value: ['ann', 'bob'] });
+it('clerks see their own actions, sellers also open sales, and managers all', async () => {
+  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy'] });
+  expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject({ value: ['ann void'] });
+  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy', 'bob void'] });
 });
 
 it('the next clerk takes over the cart, but not the last sale', async () => {

@@ -57,7 +57,7 @@ const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
   language: 'anyone',
   theme: 'anyone',
   sound: 'clerk',
-  lockMinutes: 'clerk',
+  lockMinutes: ['clerks'],
   printsAtOnce: PRINT_ACCESS,
   gate: ['admit'],
 };
@@ -97,8 +97,9 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
   /** The newest export. Only the clerk who made it may open it. */
   let exported: { readonly file: string; readonly clerk: string } | null = null;
   const clerk = () => session.clerk!.id;
-  /** Clerks see their own actions, and managers see those of all clerks. */
-  const isVisible = (owner: string) => owner === clerk() || allows(session.view(), ['clerks']);
+  /** Clerks see their own actions, and managers see all. Whoever sells also sees open sales, because that customer may still be waiting. */
+  const isVisible = (owner: string, op: string) =>
+    owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
     const found = service.sale(id);
     if (found === null) throw told('not_committed', id);

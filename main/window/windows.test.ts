@@ -201,7 +201,8 @@ describe('the assistant of the first start', () => {
         });
     }
     window.close();
-    expect(world.handlers.size).toBe(0);
+    window.destroyed = true;
+    expect(await ask('state', mainFrame)).toEqual(REFUSED);
   });
 });
 

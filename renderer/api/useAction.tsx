@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
-import type { ActionView } from '../../shared/actions';
+import { type ActionView, DELAYED_MS } from '../../shared/actions';
 import type { Answer } from '../../shared/answers';
 import type { Permission } from '../../shared/constants';
 import type { ChangingRequest, PageRequest } from '../../shared/requests';
@@ -33,6 +33,16 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
+function isListed(id: string): boolean {
+  return cached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
+}
+
+/** What a clerk reads while an outcome is unknown. A kiosk that was removed or has stopped can't find out. */
+export function checkingText(): string {
+  const role = cached('view')?.role;
+  return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
+}
+
 function useDelayed(): readonly ActionView[] {
   return useRoute('actions').data?.actions ?? [];
 }
@@ -44,13 +54,23 @@ export function useUnwatchedActions(): readonly ActionView[] {
 }
 
 /** Tells the main process that the clerk has seen an outcome. If the screen is locked by now, it is shown again after the PIN. */
-export async function acknowledge(id: string): Promise<void> {
+export async function acknowledge(id: string, seen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
+  await seen;
   await call('acknowledge', id).then(
     (rest) => queryClient.setQueryData(['actions'], rest),
     () => undefined,
   );
   updateWatches((watch) => watch.id === id);
+}
+
+/** Resolves at the next touch or key. A clerk may have walked away from a delayed action, so only then is its outcome seen. */
+function nextInput(): Promise<void> {
+  const listening = new AbortController();
+  return new Promise<void>((resolve) => {
+    for (const type of ['pointerdown', 'keydown'])
+      window.addEventListener(type, () => resolve(), { capture: true, signal: listening.signal });
+  }).then(() => listening.abort());
 }
 
 export function newRequestId(): string {
@@ -106,6 +126,7 @@ export function useAction(onDetach?: () => void): Action {
     newest.current = watch.id;
     updateWatches(({ id }) => id === watch.id, watch);
     setFault(null);
+    const began = performance.now();
     const first = await send(request);
     const needs = first.ok ? undefined : first.needs;
     const response = needs === undefined ? first : await new Promise<Answer | null>((onEnd) => setAsking({ request, needs, onEnd }));
@@ -113,7 +134,7 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setFault(refusalFault(response));
-    void acknowledge(watch.id);
+    void acknowledge(watch.id, performance.now() - began > DELAYED_MS && isListed(watch.id) ? nextInput() : undefined);
     return response;
   };
   const isLate = (id: string) => late.some(({ command }) => command.requestId === id);
@@ -130,7 +151,7 @@ export function useAction(onDetach?: () => void): Action {
       approval
     ) : (
       <Dialog title={messages.actions.checking} onClose={leave}>
-        <p role="status">{messages.actions.checkingText}</p>
+        <p role="status">{checkingText()}</p>
         <DialogActions close={messages.actions.detach} onClose={leave} />
       </Dialog>
     );

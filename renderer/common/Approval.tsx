@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, useRef, useState } from 'react';
 import type { Answer } from '../../shared/answers';
 import type { Permission } from '../../shared/constants';
 import type { PageRequest } from '../../shared/requests';
@@ -26,6 +26,12 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
   const [said, setSaid] = useState<Fault | null>(null);
+  /** The dialog was closed while the request was in flight. That can't stop the request, so its response still counts. */
+  const closed = useRef(false);
+  const close = () => {
+    closed.current = true;
+    if (!busy) onEnd(null);
+  };
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     setBusy(true);
@@ -33,11 +39,12 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
     const answer = await send(request, { clerk, pin });
     setBusy(false);
     setPin('');
-    if (!answer.ok && (answer.reason === 'wrong_pin' || answer.reason === 'not_permitted')) setSaid(refusalFault(answer));
+    if (!closed.current && !answer.ok && (answer.reason === 'wrong_pin' || answer.reason === 'not_permitted'))
+      setSaid(refusalFault(answer));
     else onEnd(answer);
   };
   return (
-    <Dialog title={words.title} onClose={() => onEnd(null)}>
+    <Dialog title={words.title} onClose={close}>
       {approvers.length === 0 ? (
         <p>{messages.approval.nobody}</p>
       ) : (
@@ -61,7 +68,7 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
           </div>
         </form>
       )}
-      <DialogActions close={messages.approval.cancel} onClose={() => onEnd(null)}>
+      <DialogActions close={messages.approval.cancel} onClose={close}>
         {approvers.length > 0 && (
           <button type="submit" form="approval" className="button button-primary" disabled={busy || pin === ''}>
             {words.allow}

@@ -142,13 +142,19 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   const order = useOrder(eventsHere(view));
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
+  const isRefused = sale.state.kind === 'refused';
+  // The clerk may have left Sell while the sale was being checked.
+  useEffect(() => {
+    if (isRefused) setScreen('sell');
+  }, [isRefused, setScreen]);
   const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   /** The last sale whose tickets have reached the print queue, or could not. */
   const [queued, setQueued] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
   const open = useOpenSales(mayPrint, printing ?? (underWay ? soldNow : null));
-  const [looking, setLooking] = useMessagesDialog(open.actions);
+  // The gate lists its delayed scans itself, because a dialog would stop the scanner.
+  const [looking, setLooking] = useMessagesDialog(open.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'));
   const change = useChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
   /** Where a sale prints at once; undefined if the clerk is asked first. */

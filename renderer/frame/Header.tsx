@@ -1,6 +1,5 @@
 import { Settings2, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
-import { allows } from '../../shared/access';
 import type { KioskView } from '../../shared/service';
 import { clockTime } from '../common/format';
 import { useNow } from '../common/useNow';
@@ -70,7 +69,7 @@ export function Header({ view, left, notices, onLook, onSetUp, onShift }: Header
       {open === 'clerk' && inside && onShift && (
         <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />
       )}
-      {open === 'settings' && <SettingsDialog signedIn={allows(view.desk, 'clerk')} onClose={close} />}
+      {open === 'settings' && <SettingsDialog session={view.desk} onClose={close} />}
     </header>
   );
 }

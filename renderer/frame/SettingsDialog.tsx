@@ -1,3 +1,5 @@
+import { allows } from '../../shared/access';
+import type { SessionView } from '../../shared/session';
 import { Dialog } from '../common/Dialog';
 import { Segmented } from '../common/Segmented';
 import { useSettings } from '../common/useSettings';
@@ -6,8 +8,8 @@ import { LANGUAGES, language, messages } from '../messages';
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 
-/** Language and theme. A clerk also sets the automatic lock and the sounds. */
-export function SettingsDialog({ signedIn, onClose }: { signedIn: boolean; onClose: () => void }) {
+/** Language and theme. A clerk also sets the sounds, and a manager the automatic lock. */
+export function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, change] = useSettings();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
@@ -23,21 +25,21 @@ export function SettingsDialog({ signedIn, onClose }: { signedIn: boolean; onClo
         options={THEMES.map((value) => ({ value, label: messages.theme[value] }))}
         onChange={(next) => change({ theme: next })}
       />
-      {signedIn && (
-        <>
-          <Segmented
-            label={messages.settings.lock}
-            value={String(lockMinutes)}
-            options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
-            onChange={(next) => change({ lockMinutes: Number(next) })}
-          />
-          <Segmented
-            label={messages.settings.sound}
-            value={sound ? 'on' : 'off'}
-            options={(['on', 'off'] as const).map((value) => ({ value, label: messages.settings.sounds[value] }))}
-            onChange={(next) => change({ sound: next === 'on' })}
-          />
-        </>
+      {allows(session, ['clerks']) && (
+        <Segmented
+          label={messages.settings.lock}
+          value={String(lockMinutes)}
+          options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
+          onChange={(next) => change({ lockMinutes: Number(next) })}
+        />
+      )}
+      {allows(session, 'clerk') && (
+        <Segmented
+          label={messages.settings.sound}
+          value={sound ? 'on' : 'off'}
+          options={(['on', 'off'] as const).map((value) => ({ value, label: messages.settings.sounds[value] }))}
+          onChange={(next) => change({ sound: next === 'on' })}
+        />
       )}
       <div className="dialog-actions">
         <button type="button" className="button button-primary" onClick={onClose}>

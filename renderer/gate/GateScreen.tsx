@@ -5,9 +5,10 @@ import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LETTERS_MAX } from '../../shared/constants';
 import type { KioskView } from '../../shared/service';
 import { send } from '../api/call';
-import { useAction } from '../api/useAction';
+import { acknowledge, useAction, useUnwatchedActions } from '../api/useAction';
 import { clockTime } from '../common/format';
 import { Segmented } from '../common/Segmented';
+import { singleTap } from '../common/singleTap';
 import { siteTime } from '../common/siteTime';
 import { play } from '../common/sound';
 import { useScan } from '../common/useScan';
@@ -129,6 +130,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             <Undo2 aria-hidden="true" />
             {messages.gate.undo}
           </button>
+          <DelayedScans />
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
@@ -146,5 +148,31 @@ export function GateScreen({ view }: { view: KioskView }) {
       </div>
       {action.approval}
     </div>
+  );
+}
+
+/** Scans whose outcome came, or will come, after the next guest's scan. */
+function DelayedScans() {
+  const scans = useUnwatchedActions().filter(({ command }) => command.op === 'admit');
+  if (scans.length === 0) return null;
+  return (
+    <>
+      <h3>{messages.gate.delayed}</h3>
+      <ul data-testid="delayed-scans">
+        {scans.map(({ command: { requestId, number }, response }) => (
+          <li key={requestId} className={`gate-row gate-row-${response === null ? 'warn' : toneOf(response)}`}>
+            <span>
+              {response === null ? messages.gate.asking : titleOf(response)} · {messages.result.numbers(String(number))}
+              {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
+            </span>
+            {response !== null && (
+              <button type="button" className="button" onClick={singleTap(() => void acknowledge(requestId))}>
+                {messages.open.seen}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }

@@ -58,6 +58,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const items = rows.getVirtualItems();
   const pages = useLog(
     items.map(({ index }) => listed.slotsAt(index).to),
+    log,
     setLog,
   );
   const lastRow = items.at(-1)?.index ?? 0;

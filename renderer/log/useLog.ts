@@ -1,4 +1,4 @@
-import { queryOptions, useQueries } from '@tanstack/react-query';
+import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-query';
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../common/effects';
@@ -17,9 +17,9 @@ export interface LogShape {
 }
 
 /** Loads the pages of the committed log that hold these slots, and adds what they reveal to the shape of the list. */
-export function useLog(slots: readonly Slot[], setShape: (update: (old: LogShape) => LogShape) => void) {
+export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape: LogShape) => void) {
   const starts = new Set(slots.map((slot) => slot - ((slot - 1) % PAGE)));
-  const { pages, error } = useQueries({
+  const results = useQueries({
     queries: [...starts].map((from) =>
       queryOptions({
         ...routeQuery('log', { from, limit: PAGE }),
@@ -28,14 +28,19 @@ export function useLog(slots: readonly Slot[], setShape: (update: (old: LogShape
         staleTime: ({ state }) => (state.data?.entries.length === PAGE ? 'static' : Infinity),
       }),
     ),
-    combine: (results) => ({
-      pages: results.flatMap(({ data }) => data ?? []),
-      error: results.find(({ isError }) => isError)?.error ?? null,
-    }),
+  });
+  const pages = results.flatMap(({ data }) => data ?? []);
+  const error = results.find(({ isError }) => isError)?.error ?? null;
+  const revealed = replaceEqualDeep(shape, {
+    firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? shape.firstSlot,
+    folds: withNoOps(
+      shape.folds,
+      pages.flatMap(({ entries }) => entries),
+    ),
   });
   useEffect(() => {
-    for (const { firstSlot, entries } of pages) setShape(({ folds }) => ({ firstSlot, folds: withNoOps(folds, entries) }));
-  }, [pages, setShape]);
+    setShape(revealed);
+  }, [revealed, setShape]);
   const bySlot = new Map(pages.flatMap(({ entries }) => entries.map((entry) => [entry.slot, entry])));
   return {
     entryAt: (slot: Slot) => bySlot.get(slot) ?? null,

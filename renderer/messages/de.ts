@@ -232,9 +232,17 @@ export const de: Messages = {
     title: 'Verzögerte Vorgänge',
     checking: 'Wird geprüft …',
     checkingText: 'Noch ist unklar, ob das gebucht ist. Nicht wiederholen und noch nichts herausgeben. Das Ergebnis erscheint von selbst.',
+    askElsewhere: 'Dieser Kiosk kann gerade nicht klären, ob das gebucht ist. Vor dem Wiederholen an einem anderen Kiosk nachsehen.',
+    hint: 'Was schon erledigt ist, nur mit OK bestätigen.',
     detach: 'Weiterarbeiten',
     doneText: 'Das ist gebucht. Nicht wiederholen.',
-    states: { checking: 'Wird geprüft', cancelling: 'Wird abgebrochen', done: 'Erledigt', refused: 'Nicht ausgeführt' },
+    states: {
+      checking: 'Wird geprüft',
+      cancelling: 'Wird abgebrochen',
+      done: 'Erledigt',
+      refused: 'Nicht ausgeführt',
+      unknown: 'Unbekannt',
+    },
   },
   open: {
     title: 'Meldungen',

@@ -244,9 +244,11 @@ export const en = {
     checking: 'Checking …',
     checkingText:
       'It is not known yet whether this went through. Don’t repeat it, and hand nothing over yet. The outcome appears by itself.',
+    askElsewhere: 'This kiosk can’t find out now whether this went through. Check at another kiosk before you repeat it.',
+    hint: 'If you have already dealt with one of these, just tap OK.',
     detach: 'Continue working',
     doneText: 'This went through. Don’t repeat it.',
-    states: { checking: 'Checking', cancelling: 'Cancelling', done: 'Done', refused: 'Not done' },
+    states: { checking: 'Checking', cancelling: 'Cancelling', done: 'Done', refused: 'Not done', unknown: 'Unknown' },
   },
   open: {
     title: 'Messages',

@@ -245,6 +245,7 @@ export const officeDe: Texts<typeof officeEn> = {
     none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
     last: 'Letzter Scan',
     asking: 'Wird geprüft …',
+    delayed: 'Verzögerte Scans',
     askingText: 'Warten auf Bestätigung der anderen Kioske.',
     ready: 'Bereit zum Scannen',
     readyText: 'Den Code auf dem Ticket scannen.',

@@ -243,6 +243,7 @@ export const officeEn = {
     none: 'No event today. Choose one.',
     last: 'Last scan',
     asking: 'Checking …',
+    delayed: 'Delayed scans',
     askingText: 'Waiting for the other kiosks to confirm.',
     ready: 'Ready to scan',
     readyText: 'Scan the code on the ticket.',

@@ -293,6 +293,7 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
   no_permission: () => 'dafür fehlt die Berechtigung; die Leitung bitten, sich anzumelden',
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
+  outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
   still_checking: () => 'derselbe Vorgang wird noch geprüft; das Ergebnis abwarten',
   action_unsaved: (code) =>
     `nichts wurde ausgeführt, weil dieser Kiosk nicht auf seine Festplatte schreiben kann (${code}); den Betreiber rufen`,

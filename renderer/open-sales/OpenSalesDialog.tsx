@@ -2,7 +2,8 @@ import { Printer } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import type { ActionView } from '../../shared/actions';
 import type { KioskView } from '../../shared/service';
-import { acknowledge, useAction } from '../api/useAction';
+import { useSaleView } from '../api/queries';
+import { acknowledge, checkingText, useAction } from '../api/useAction';
 import { isAlone } from '../common/alone';
 import { Dialog } from '../common/Dialog';
 import { useEffect } from '../common/effects';
@@ -43,6 +44,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>
+            {actions.some(({ response }) => response !== null) && <p className="hint">{messages.actions.hint}</p>}
             <ul>
               {actions.map((action) => (
                 <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />
@@ -79,6 +81,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
 function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
   const { command, response } = action;
   const cancel = useAction();
+  const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
   const state = actionState(action);
   const { clerks } = view.desk;
   return (
@@ -87,7 +90,9 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         <strong>
           {messages.actions.states[state]} · {COMMAND_TEXTS[command.op].asked(command, { ...view.site, events: view.events, clerks })}
         </strong>
-        <span>{outcomeText(action, view.site.currency)}</span>
+        <span>
+          {sale !== null && sale.status !== 'live' ? messages.open.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
+        </span>
         <FaultLine fault={cancel.fault} className="open-said" />
         <span className="quiet">
           {logTime(command.at, view.site.timeZone)} · {clerks.find(({ id }) => id === command.clerk)?.name ?? command.clerk}
@@ -99,8 +104,8 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
             {messages.open.cancelSale}
           </button>
         )}
-        {response?.ok && response.op === 'buy' && !response.voided && (
-          <button type="button" className="button button-primary" onClick={() => onPrint(response.sale)}>
+        {sale?.status === 'live' && (
+          <button type="button" className="button button-primary" onClick={() => onPrint(sale.sale)}>
             <Printer aria-hidden="true" />
             {messages.open.print}
           </button>
@@ -111,18 +116,20 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           </button>
         )}
       </div>
+      {cancel.approval}
     </li>
   );
 }
 
 function actionState({ response, cancelling }: ActionView) {
   if (response === null) return cancelling ? 'cancelling' : 'checking';
-  return response.ok ? 'done' : 'refused';
+  if (response.ok) return 'done';
+  return response.said?.code === 'outcome_forgotten' ? 'unknown' : 'refused';
 }
 
 /** How an action has ended, and what the clerk still has to do. */
 function outcomeText({ response, cancelling }: ActionView, currency: string): ReactNode {
-  if (response === null) return cancelling ? messages.open.cancellingText : messages.actions.checkingText;
+  if (response === null) return cancelling ? messages.open.cancellingText : checkingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (
       messages.result.cancelledText
@@ -131,11 +138,9 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
     );
   switch (response.op) {
     case 'buy': {
-      const { sale, items, tickets, total, payment, voided } = response;
+      const { sale, items, tickets, total, payment } = response;
       const change = payment.change > 0 ? ` · ${messages.result.changeDue} ${money(payment.change, currency)}` : '';
-      return voided
-        ? messages.open.voidedText(sale)
-        : `${saleText(sale, items, tickets)} · ${money(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
+      return `${saleText(sale, items, tickets)} · ${money(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
     }
     case 'void':
       return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;

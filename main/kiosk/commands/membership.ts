@@ -55,6 +55,7 @@ export class Membership {
     if (!this.parts.tickets().answer(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.parts.replica().leader !== change.kiosk)
       return refuse('not_allowed', say('not_leading', change.kiosk));
+    if (!this.parts.replica().inForce) return refuse('timeout', say('unknown_yet', requestId));
     return this.changed('change', requestId, change.kiosk, null);
   }
 

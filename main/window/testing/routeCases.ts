@@ -20,7 +20,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   view: { roles: 'anyone', good: undefined },
   windowMode: { roles: 'anyone', good: undefined },
   settings: { roles: 'anyone', good: undefined },
-  setSetting: { roles: 'clerk', good: { lockMinutes: 0 } },
+  setSetting: { roles: 'clerks', good: { lockMinutes: 0 } },
   till: { roles: 'sell', good: undefined },
   keepTill: { roles: 'sell', good: EMPTY_TILL },
   signIn: { roles: 'anyone', good: { clerk: 'mia', pin: '4711' } },
