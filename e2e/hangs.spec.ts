@@ -90,6 +90,18 @@ test('a page that is stopped or loops is back within 10 s, with its cart', ELECT
   }
 });
 
+test('a page whose GPU process is stopped draws again, without a reload', ELECTRON, async ({ one, pause }) => {
+  const { app, page } = await openAlone(one);
+  const gpuPid = () => app.evaluate((electron) => electron.app.getAppMetrics().find(({ type }) => type === 'GPU')?.pid);
+  const stopped = (await gpuPid())!;
+  const loadedAt = await page.evaluate('performance.timeOrigin');
+  pause(stopped);
+  await expect.poll(gpuPid, { timeout: LIMIT_MS, intervals: [100] }).not.toBe(stopped);
+  await page.evaluate('new Promise(requestAnimationFrame)');
+  await sell(page, 1);
+  expect(await page.evaluate('performance.timeOrigin')).toBe(loadedAt);
+});
+
 test('the kiosk ends within 10 s although a print and all its child processes hang', ELECTRON, async ({ one, pause }) => {
   const { app, page, child } = await openAlone(one);
   await sell(page, 1);

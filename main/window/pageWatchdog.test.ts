@@ -2,6 +2,15 @@ import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { keepPageLoaded } from './pageWatchdog';
 
+vi.mock('./electron', () => ({
+  app: {
+    getAppMetrics: () => [
+      { type: 'GPU', pid: 78 },
+      { type: 'Utility', serviceName: 'network.mojom.NetworkService', pid: 79 },
+    ],
+  },
+}));
+
 beforeEach(() => {
   vi.useFakeTimers();
   vi.spyOn(process, 'kill').mockReturnValue(true);
@@ -13,13 +22,13 @@ afterEach(() => {
 
 /** A watched page whose state the test sets. @param failure the event with which each load fails */
 function watchedPage(failure?: readonly [string, ...unknown[]]) {
-  const page = { responds: true, loading: false, closed: false, pid: 77, loads: 0 };
+  const page = { responds: true, loading: false, closed: false, pid: 77, loads: 0, draws: true, state: 'focused' };
   const isDestroyed = () => page.closed;
   const webContents = Object.assign(new EventEmitter(), {
     isDestroyed,
     isLoadingMainFrame: () => page.loading,
     getOSProcessId: () => page.pid,
-    mainFrame: { executeJavaScript: () => new Promise((resolve) => page.responds && resolve(0)) },
+    mainFrame: { executeJavaScript: () => new Promise((resolve) => page.responds && resolve(page.draws ? 0 : 1)) },
   });
   const loadURL = async () => {
     page.loads += 1;
@@ -27,7 +36,12 @@ function watchedPage(failure?: readonly [string, ...unknown[]]) {
     webContents.emit(...failure);
     throw new Error('ERR_FAILED');
   };
-  keepPageLoaded({ webContents, isDestroyed, loadURL } as never, 'app://kiosk/', () => undefined);
+  const state = {
+    isVisible: () => page.state !== 'hidden',
+    isMinimized: () => page.state === 'minimized',
+    isFocused: () => page.state !== 'covered',
+  };
+  keepPageLoaded({ ...state, webContents, isDestroyed, loadURL } as never, 'app://kiosk/', () => undefined);
   return page;
 }
 
@@ -41,7 +55,7 @@ it.each([
   await vi.advanceTimersByTimeAsync(limitMs - 1);
   expect(process.kill).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(1);
-  expect(process.kill).toHaveBeenCalledExactlyOnceWith(77, 'SIGKILL');
+  expect(vi.mocked(process.kill).mock.calls).toEqual((loading ? [79, 77] : [77]).map((pid) => [pid, 'SIGKILL']));
 });
 
 it('reloads a page without a process, and never signals process 0', async () => {
@@ -64,4 +78,21 @@ it.each<[string, ...unknown[]]>([
   page.closed = true;
   await vi.runAllTimersAsync();
   expect(page.loads).toBe(12);
+});
+
+it('kills a page that responds but never finishes loading', async () => {
+  watchedPage().loading = true;
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(process.kill).toHaveBeenCalledWith(77, 'SIGKILL');
+});
+
+it.each(['hidden', 'minimized', 'covered'])('expects no frames while %s, and then kills only the GPU process, once', async (state) => {
+  const page = Object.assign(watchedPage(), { draws: false, state });
+  await vi.advanceTimersByTimeAsync(60_000);
+  page.state = 'focused';
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(process.kill).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(500_000);
+  expect(process.kill).toHaveBeenCalledExactlyOnceWith(78, 'SIGKILL');
+  expect(page.loads).toBe(1);
 });

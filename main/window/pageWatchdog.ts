@@ -1,4 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
+import { app } from './electron';
 
 const PING_MS = 1_000;
 /** A page counts as hung after this many pings without a response. One that is loading gets longer, because a cold disk is slow. */
@@ -8,6 +9,13 @@ const MISSED_PINGS_MAX_LOADING = 20;
 const RELOAD_INTERVAL_MS = 5_000;
 /** Chromium's error number for a load that was cancelled or replaced by another. */
 const ABORTED = -3;
+/** Chromium ends the whole program if its GPU process dies several times in a row. It forgives one death in this time. */
+const GPU_KILL_INTERVAL_MS = 600_000;
+const NETWORK_SERVICE = 'network.mojom.NetworkService';
+/** Requests a frame, and returns how many earlier pings have been waiting for it. A page without a body has nothing to draw. */
+const PING = `window.pingsSinceFrame ??= 0;
+if (window.pingsSinceFrame === 0) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
+document.body === null ? 0 : window.pingsSinceFrame++`;
 
 /** Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. */
 export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: string) => void): void {
@@ -15,6 +23,7 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   let missedPings = 0;
   let reloadedAt = Number.NEGATIVE_INFINITY;
   let pendingReload: NodeJS.Timeout | undefined;
+  const onFrameReport = watchFrames(window, log);
   const load = () => {
     missedPings = 0;
     // A failure also arrives as one of the events below.
@@ -43,8 +52,11 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   // for time in which this process was busy or the machine was asleep.
   const ping = async () => {
     // Unlike the method of WebContents, this one does not wait for the end of a load.
-    await contents.mainFrame.executeJavaScript('0');
+    const pingsSinceFrame = await contents.mainFrame.executeJavaScript(PING);
+    // While a load hangs, the blank page before it responds.
+    if (contents.isLoadingMainFrame()) return;
     missedPings = 0;
+    onFrameReport(pingsSinceFrame === 0);
   };
   contents.on('did-stop-loading', () => {
     missedPings = 0;
@@ -63,11 +75,32 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
 }
 
 /**
+ * Returns a function to call after each ping. If the page responds but does not draw, it kills the GPU process, which Chromium replaces.
+ * The page is never reloaded for this. Only the focused window is expected to draw, because any other may be covered.
+ */
+function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDrawn: boolean) => void {
+  let missedFrames = 0;
+  let killedAt = Number.NEGATIVE_INFINITY;
+  return (hasDrawn) => {
+    missedFrames = !hasDrawn && window.isVisible() && !window.isMinimized() && window.isFocused() ? missedFrames + 1 : 0;
+    if (missedFrames < MISSED_PINGS_MAX || performance.now() - killedAt < GPU_KILL_INTERVAL_MS) return;
+    killedAt = performance.now();
+    log('the page does not draw; restarting the GPU process');
+    for (const { type, pid } of app.getAppMetrics()) if (type === 'GPU') kill(pid);
+  };
+}
+
+/**
  * Kills the process of a page, and returns whether it had one. `forcefullyCrashRenderer` is not enough: on Linux it asks the process to
  * crash, which a stopped process can't do.
  */
 export function killPage(contents: WebContents): boolean {
-  const pid = contents.getOSProcessId();
+  // Every load waits for the network service, even that of a local file. Chromium starts a new one.
+  if (contents.isLoadingMainFrame()) for (const { serviceName, pid } of app.getAppMetrics()) if (serviceName === NETWORK_SERVICE) kill(pid);
+  return kill(contents.getOSProcessId());
+}
+
+function kill(pid: number): boolean {
   try {
     // A page without a process has the id 0, which `kill` takes for the whole process group.
     return pid > 0 && process.kill(pid, 'SIGKILL');

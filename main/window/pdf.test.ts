@@ -18,6 +18,7 @@ class FakeContents extends EventEmitter {
   private url = '';
   private ending = false;
   isCrashed = () => false;
+  isLoadingMainFrame = () => false;
   getOSProcessId = () => 0;
   getURL = () => this.url;
   loadURL = async (url: string) => {
