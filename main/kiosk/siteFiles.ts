@@ -45,6 +45,7 @@ export class SiteFiles {
   readonly credentials: Credentials;
   private readonly siteChanges: Watched;
   private readonly keyChanges: Watched;
+  private isReviewing = false;
 
   constructor(
     private readonly sitePath: string,
@@ -72,6 +73,15 @@ export class SiteFiles {
 
   /** Reads changed files. Called regularly. */
   async review(): Promise<void> {
+    // On a disk that hangs, each further call would take more of the threads that the journal needs.
+    if (this.isReviewing) return;
+    this.isReviewing = true;
+    await this.readChanges().finally(() => {
+      this.isReviewing = false;
+    });
+  }
+
+  private async readChanges(): Promise<void> {
     const renewed = await this.credentials.renewed();
     if (renewed !== null) this.ports.onRenewed(renewed);
     if (await this.siteChanges.changed()) await this.refreshSite();

@@ -1,6 +1,6 @@
-import { stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 
-/** Tells whether files have changed since the last call, without reading them. */
+/** Tells whether files have changed since the last call. Unchanged files are not read. */
 export class Watched {
   private seen: string | null = null;
 
@@ -19,6 +19,8 @@ export class Watched {
     const now = marks.join();
     const changed = this.seen !== null && this.seen !== now;
     this.seen = now;
+    // The callers read synchronously. If a file hangs, this read waits in their place, and the kiosk goes on selling.
+    if (changed) for (const file of this.files) await readFile(file).catch(() => undefined);
     return changed;
   }
 }

@@ -1,0 +1,17 @@
+import { execFileSync } from 'node:child_process';
+import { open, rename } from 'node:fs/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { Processes } from './testing/processes';
+
+it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site file hangs', { timeout: 60_000 }, async () => {
+  const site = await Processes.make(undefined, 1, 1);
+  onTestFinished(() => site.remove());
+  await site.start(1);
+  await site.insist(1, { op: 'buy', items: [{ n: 1 }], id: 'before' });
+  execFileSync('mkfifo', [`${site.siteFile}.pipe`]);
+  await rename(`${site.siteFile}.pipe`, site.siteFile);
+  // This resolves when the kiosk has begun to read.
+  const pipe = await open(site.siteFile, 'w');
+  onTestFinished(() => pipe.close());
+  expect(await site.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'during' })).toMatchObject({ tickets: [2] });
+});
