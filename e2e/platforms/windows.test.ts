@@ -93,6 +93,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   expect(await request(1, 'add_kiosk', '4')).toMatchObject({ ok: true });
   await expectSale(4, [7]);
   expect(await request(3, 'show')).toMatchObject({ confirmed: true, state: { members: [1, 2, 3, 4] } });
-  expect(await npm('run', 'client', '--', ...options(4), 'stop').exited).toMatchObject({ status: 0 });
+  const inOtherCase = options(4).map((word) => word.replace('kiosk 4', 'KIOSK 4'));
+  expect(await npm('run', 'client', '--', ...inOtherCase, 'stop').exited).toMatchObject({ status: 0 });
   expect(await running.get(4)!.exited).toMatchObject({ status: 0 });
 });

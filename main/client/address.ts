@@ -53,6 +53,7 @@ export async function findEndpoint(data: string): Promise<string> {
   return fits(direct) ? direct : (await readFile(path.join(data, NOTE), 'utf8')).trim();
 }
 
+/** Windows ignores case in paths, so the name must not depend on it. */
 function pipeName(data: string): string {
-  return `\\\\.\\pipe\\quorum-kiosk-client-${hashOf(data)}`;
+  return `\\\\.\\pipe\\quorum-kiosk-client-${hashOf(path.resolve(data).toLowerCase())}`;
 }
