@@ -22,6 +22,8 @@ export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancel
   readonly isRevoked: (certificate: string) => boolean;
   /** False while something other than the network stops this kiosk's sales. */
   readonly maySellAlone: () => boolean;
+  /** True while this kiosk has a reason, from outside its log, to think that its reserve may have been written off. */
+  readonly isFenced: () => boolean;
 }
 
 /** Inputs of the engine. */

@@ -10,6 +10,15 @@ describe('an offline kiosk', () => {
     expect(rig.inputs).toEqual(['a', 'b'].map((requestId) => ({ type: 'withdraw', requestId })));
   });
 
+  it('closes its reserve at a fence, so that it sells nothing even if the fence is lost', () => {
+    const rig = new Rig();
+    rig.config.isFenced = () => true;
+    rig.wait(500);
+    rig.config.isFenced = () => false;
+    rig.sell('a');
+    expect(rig.records).toEqual([{ t: 'closed', reserve: RESERVE }]);
+  });
+
   it.each<[string, (rig: Rig) => unknown]>([
     ['it is fenced', ({ config }) => Object.assign(config, { maySellAlone: () => false })],
     [

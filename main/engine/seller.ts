@@ -98,6 +98,9 @@ export class Seller {
     if (replica.selling) {
       this.ledAt = now();
       this.epoch = Math.abs(replica.siteTime - config.clock()) > CLOCK_OFF_MS ? replica.siteTime - now() : null;
+    } else if (config.isFenced() && this.reserve !== null) {
+      // Nobody would notice the loss of the fence's own file, but the ledger has a counter.
+      this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     this.waiting = this.waiting.filter((command) => !this.handle(command));
     if (this.leaderlessMs >= ALONE_MS && this.alone) for (const command of this.buys.values()) this.sell(command);

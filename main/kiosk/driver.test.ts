@@ -57,6 +57,7 @@ async function founded() {
       certificate: () => '',
       isRevoked: () => false,
       maySellAlone: () => true,
+      isFenced: () => false,
       application: (snapshot) => new Tickets(snapshot),
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },

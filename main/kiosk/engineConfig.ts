@@ -18,6 +18,7 @@ export function engineConfig(
   self: KioskSpec,
   { incarnation, rejoins }: Store,
   maySellAlone: () => boolean,
+  isFenced: () => boolean,
 ): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
@@ -36,6 +37,7 @@ export function engineConfig(
     certificate: () => serialOf(files.credentials.bundle.cert),
     isRevoked: (serial) => files.isRevoked(serial),
     maySellAlone,
+    isFenced,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,
     batchesInFlight: BATCHES_IN_FLIGHT,

@@ -172,8 +172,9 @@ class Kiosk implements RunningKiosk {
     const persisted = store.takeState();
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
     this.history = new History(store.archive, { slot, hash }, onFault);
-    const maySellAlone = () => this.problem === null && !this.fences.isFenced && !this.files.credentials.early;
-    this.engine = new Engine(engineConfig(this.files, self, store, maySellAlone), persisted);
+    const isFenced = () => this.fences.isFenced;
+    const maySellAlone = () => this.problem === null && !isFenced() && !this.files.credentials.early;
+    this.engine = new Engine(engineConfig(this.files, self, store, maySellAlone, isFenced), persisted);
     this.driver = new Driver(this.engine, {
       now,
       append: (records) => store.append(records),

@@ -435,6 +435,7 @@ export class Site {
       certificate: () => String(id),
       isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
       maySellAlone: () => true,
+      isFenced: () => false,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
       batchesInFlight: options.batchesInFlight ?? ALPHA,

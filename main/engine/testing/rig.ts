@@ -37,6 +37,7 @@ export class Rig {
     certificate: () => 'A',
     isRevoked: (_: string) => false,
     maySellAlone: () => true,
+    isFenced: () => false,
   };
   readonly inputs: Parameters<ReserveParts['tell']>[0][] = [];
   readonly effects: Effect[] = [];
