@@ -9,13 +9,13 @@ const FOLDER = path.resolve(import.meta.dirname, '../out/renderer');
 const ORIGIN = 'https://kiosk';
 
 type Listener = Parameters<Bridge['onUpdate']>[0];
-/** Globals that this file adds to both pages. */
+/** Globals that this file adds to both pages. Results travel as JSON, because Playwright's own serialization is slow. */
 interface Globals {
   kiosk: Bridge;
   /** In Chromium's page: calls the bridge in Electron's page. */
-  call: Bridge['call'];
+  call(...given: Parameters<Bridge['call']>): Promise<string>;
   /** In Electron's page: passes an update on. In Chromium's page: receives it. */
-  update: Listener;
+  update(route: string, result: string): void;
 }
 
 let browser: Promise<Browser> | undefined;
@@ -61,20 +61,22 @@ async function showInChromium(electron: Page, options: LaunchOptions): Promise<P
 /** Gives the page the same bridge as in Electron. */
 async function connect(electron: Page, page: Page): Promise<void> {
   await page.exposeFunction('call', (...given: Parameters<Bridge['call']>) =>
-    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument), given),
+    electron.evaluate(([route, argument]) => window.kiosk.call(route, argument).then(JSON.stringify), given),
   );
   await page.addInitScript(() => {
     const globals = globalThis as unknown as Globals;
     const listeners: Listener[] = [];
-    globals.update = (...given) => {
+    globals.update = (route, result) => {
       // As in Electron, an exception in a listener belongs to the page.
-      for (const listener of listeners) queueMicrotask(() => listener(...given));
+      for (const listener of listeners) queueMicrotask(() => listener(route, JSON.parse(result)));
     };
-    globals.kiosk = { call: (...given) => globals.call(...given), onUpdate: (listener) => void listeners.push(listener) };
+    globals.kiosk = { call: (...given) => globals.call(...given).then(JSON.parse), onUpdate: (listener) => void listeners.push(listener) };
   });
   // As in Electron, it gets no updates while it is loading.
-  await electron.exposeFunction('update', (...given: Parameters<Listener>) =>
+  await electron.exposeFunction('update', (...given: Parameters<Globals['update']>) =>
     page.evaluate(([route, result]) => (globalThis as unknown as Globals).update(route, result), given).catch(() => undefined),
   );
-  await electron.evaluate(() => window.kiosk.onUpdate((...given) => void (globalThis as unknown as Globals).update(...given)));
+  await electron.evaluate(() =>
+    window.kiosk.onUpdate((route, result) => void (globalThis as unknown as Globals).update(route, JSON.stringify(result))),
+  );
 }
