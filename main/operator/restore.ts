@@ -119,7 +119,10 @@ export async function runRestore(args: readonly string[], output: Output): Promi
         (proved!.offline > 0 ? `${proved!.offline} offline sales were entered into the log\n` : '') +
         proved!.notes.map((note) => `note: ${note}\n`).join('') +
         outOfSale +
-        `next: start kiosk ${id}; then each of kiosks ${others.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each\n`,
+        `next: start kiosk ${id}` +
+        (others.length === 0
+          ? '\n'
+          : `; then each of kiosks ${others.join(', ')} with an empty data folder (or --rejoin), and add_kiosk for each\n`),
     );
     return RESTORED;
   } catch (error) {
