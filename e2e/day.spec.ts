@@ -385,7 +385,8 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await go(page(1), 'Reports');
     await page(1).getByText('All', { exact: true }).first().click();
     const tiles = page(1).locator('.tile strong');
-    await expect(tiles).toHaveText([dollars(cents - back), String(tickets - ticketsBack), String(SALES), dollars(back)]);
+    // Three sales were refunded completely.
+    await expect(tiles).toHaveText([dollars(cents - back), String(tickets - ticketsBack), String(SALES - 3), dollars(back)]);
   });
 
   await test.step('the paper: each ticket that was sold has one original, and the one copy is marked', async () => {

@@ -1,6 +1,6 @@
 import type { BuyAnswer } from '../shared/commands/buy';
 import { call, execute } from './api';
-import { createManager, go, openAlone, openShift, signIn, signOut } from './clerk';
+import { countAndClose, createManager, go, openAlone, openShift, signIn, signOut } from './clerk';
 import { expect, test } from './cluster';
 import { writeSeason } from './season';
 
@@ -36,6 +36,19 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await expect(tiles).toHaveText(['$720.00', '60', '2', '$12.00']);
   await one.ask(1, { op: 'void', sale });
   await expect(tiles).toHaveText(['$12.00', '1', '1', '$720.00']);
+
+  await go(page, 'Events');
+  await page.getByRole('button', { name: 'Edit match' }).click();
+  const categories = [
+    { id: 'adult', name: 'Adult', price: 1_200 },
+    { id: 'child', name: 'Child', price: 500 },
+  ];
+  await one.ask(1, { op: 'event', action: { kind: 'change', event: 'match', categories } });
+  await expect(page.getByTestId('event-match')).toContainText('Child');
+  await page.locator('dialog input[value="12.00"]').fill('15');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
+  await expect(page.locator('.event-prices')).toContainText('Child');
 });
 
 test('screens and routes follow the permissions of whoever is signed in', async ({ one }) => {
@@ -44,7 +57,13 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await openShift(page, 0);
   const sold = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
   const { sale } = (await execute(page, sold)) as BuyAnswer;
-  await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
+  await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
+  await go(page, 'Clerks');
+  await page.getByTestId('clerk-ann').getByRole('button').click();
+  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['sell'] } });
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect((await call(page, 'view')).desk.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell']);
   await signOut(page, 'Maria');
   await expect(call(page, 'sale', sale)).rejects.toThrow('nobody is signed in');
   await signIn(page, 'Ann', '1111');
@@ -52,6 +71,14 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   // Repeating a colleague's request does not make it one's own.
   const [, cancelled] = await Promise.all([execute(page, sold), execute(page, { op: 'cancel', target: sold.id })]);
   expect(cancelled).toMatchObject({ said: { code: 'not_open' } });
+  await one.ask(1, { op: 'print', sale, tickets: [{ event: 'match', number: 1 }] });
+  expect((await call(page, 'tickets', sale)).map(({ code }) => code === 'PREVIEW')).toEqual([true, false, false]);
+  expect(await call(page, 'shifts', { before: null, limit: 9 })).toMatchObject([{ clerk: 'ann' }]);
+  // A sale that arrives during the count is in the Z report.
+  await page.getByRole('button', { name: 'Count and close' }).click();
+  await execute(page, { op: 'buy', items: [{ n: 3 }] });
+  await countAndClose(page, 3_600);
+  await expect(page.getByTestId('shift-report')).toContainText('Cash sales$36.00');
   await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);
   await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');

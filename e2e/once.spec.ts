@@ -64,6 +64,7 @@ async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting
   await expect(outcome).toBeVisible();
   // The outcome counts as seen once the clerk is back.
   await page.keyboard.press('Shift');
+  if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
   expect(await requestsInLog(cluster)).toBe(before + 1);
 }
@@ -86,6 +87,7 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 test('the actions of the counter and the gate', async ({ cluster }) => {
   const page = await openSite(cluster);
   const text = (words: string) => page.getByText(words).first();
+  const refunded = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
   const report = (words: string) => page.getByTestId('shift-report').filter({ hasText: words });
   await button(page, 'Create a manager').click();
   await page.getByLabel('Name').fill('Maria');
@@ -109,7 +111,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, '2').click();
   await stalled(cluster, page.locator('.sell-button'), button(page, 'Later'), result(page).getByText('Checking', { exact: true }));
   await button(page, 'Later').click();
-  await stalled(cluster, button(page, 'Undo'), page.getByTestId('change-due').getByText('$24.00'));
+  await stalled(cluster, button(page, 'Undo'), refunded('$24.00'));
 
   const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyAnswer;
   await execute(page, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });
@@ -145,7 +147,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await page.getByTestId('sales').getByRole('button').first().click();
   await button(page, 'Change payment').click();
   await stalled(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
-  await stalled(cluster, await fillRefundDialog(page), text('Give back $36.00'));
+  await stalled(cluster, await fillRefundDialog(page), refunded('$36.00'));
 
   await go(page, 'Shift');
   await button(page, 'Count and close').click();
@@ -218,7 +220,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await look('checking');
   await button(page, 'Continue working').click();
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
-  await expect(dialog(page)).toContainText('The same action is still being checked');
+  await expect(dialog(page)).toContainText('an earlier attempt was still being checked');
   await page.reload();
   await expect(page.getByTestId('open-sales')).toContainText('1 action is being checked');
   resume(cluster);

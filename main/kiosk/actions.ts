@@ -149,8 +149,10 @@ export class Actions extends EventEmitter<{ change: [] }> {
 
   /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
+    // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
+    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : contentsOf(of));
     const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
-    return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && contentsOf(other) === contentsOf(command));
+    return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
   }
 
   private findCancellation(id: RequestId): Action | undefined {

@@ -53,7 +53,7 @@ function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
       view: () => ({
         jobs: [
           { ...JOB, id: 'own', clerk: 'ann' },
-          { ...JOB, id: 'other', clerk: 'bob' },
+          { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
         ],
       }),
     },
@@ -102,6 +102,7 @@ it.each([
   ['print', order({}), 'reprint'],
   ['printAnswer', { id: 'other', answer: 'copy' }, 'reprint'],
   ['printAnswer', { id: 'other', answer: 'printed' }, 'sell reprint'],
+  ['openFile', 'bob.pdf', 'reprint'],
   ['setSetting', { language: 'de' }, 'anyone'],
   ['setSetting', { gate: 'match' }, 'admit'],
   ['setSetting', { printsAtOnce: true }, 'sell reprint'],

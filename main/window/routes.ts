@@ -114,7 +114,7 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || holds(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
-  const isTicketFile = (file: string) => queue.view().jobs.some((job) => job.file === file);
+  const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
 
   return {
     /** Also unlocks the screen. */
@@ -152,9 +152,12 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
-    /** The shifts below number `before`, newest first. */
-    shifts: route(['reports'], z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }), ({ before, limit }) =>
-      reports.shifts(before, limit),
+    /** The shifts below number `before`, newest first. Without the permission for reports, only the clerk's own. */
+    shifts: route(
+      ['sell', 'reports'],
+      z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
+      ({ before, limit }) =>
+        reports.shifts(before, limit).filter((shift) => shift.clerk === clerk() || allows(session.view(), ['reports'])),
     ),
 
     exportCsv: route(['reports'], exportSchema, async (query) => {
@@ -170,11 +173,15 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     }),
     /** Opens an export or a PDF of tickets in the desktop's program for it. */
     openFile: route(
-      (file) => (isTicketFile(file) ? PRINT_ACCESS : ['sell', 'reports']),
+      (file) => {
+        const job = jobOfFile(file);
+        if (job === undefined) return ['sell', 'reports'];
+        return job.clerk === session.clerk?.id ? PRINT_ACCESS : ['reprint'];
+      },
       z.string().max(4_096),
       async (file) => {
         // Any other path could start a program. At a locked counter, so could the viewer.
-        const allowed = mode !== 'counter' && (isTicketFile(file) || (file === exported?.file && clerk() === exported.clerk));
+        const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
         if (!allowed || (await openPath(file)) !== '') throw told('file_not_opened', file);
       },
     ),
@@ -183,7 +190,12 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // Somebody who looks at tickets will probably print them.
       printPage.warm();
-      return ticketDocuments(findSale(id), pages());
+      const parts = pages();
+      const mayReprint = allows(session.view(), ['reprint']);
+      // The preview of a printed ticket is as good as a copy.
+      const codeOf: PageParts['codeOf'] = (ticket) =>
+        mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? parts.codeOf(ticket) : 'PREVIEW';
+      return ticketDocuments(findSale(id), { ...parts, codeOf });
     }),
     /** Returns the ids of the new jobs. */
     print: route(

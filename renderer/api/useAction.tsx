@@ -134,7 +134,10 @@ export function useAction(onDetach?: () => void): Action {
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
     if (!response.ok) setFault(refusalFault(response));
-    void acknowledge(watch.id, performance.now() - began > DELAYED_MS && isListed(watch.id) ? nextInput() : undefined);
+    const wasDelayed = performance.now() - began > DELAYED_MS && isListed(watch.id);
+    // A stray touch must not remove the amount to give back, so a delayed refund also stays under Messages.
+    if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
+    else void acknowledge(watch.id, wasDelayed ? nextInput() : undefined);
     return response;
   };
   const isLate = (id: string) => late.some(({ command }) => command.requestId === id);

@@ -39,9 +39,10 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
         : {
             kind: 'change',
             target: clerk.id,
-            name: title,
-            permissions: [...permissions],
-            active,
+            // Only what was edited, because another manager may have changed the rest meanwhile.
+            ...(title === clerk.name ? {} : { name: title }),
+            ...(permissions === clerk.permissions ? {} : { permissions: [...permissions] }),
+            ...(active === clerk.active ? {} : { active }),
             ...(pin === '' ? {} : { pin }),
           };
     if (!(await run({ op: 'clerk', action }))?.ok) return;

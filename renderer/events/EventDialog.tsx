@@ -23,7 +23,8 @@ interface EventDialogProps {
 }
 
 /** Name, time, capacity and prices of an event. All changes are saved as one log entry. */
-export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
+export function EventDialog({ event: opened, view, onCancel, onClose }: EventDialogProps) {
+  const [event, setEvent] = useState(opened);
   const { timeZone, currency } = view.site;
   const [form, setForm] = useState<EventForm>(() =>
     event === null
@@ -55,6 +56,14 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
       return setFault(slip(() => messages.events.mistakes[mistake]));
     }
     if (result.action === null) return onClose();
+    // The prices are saved as one list, which would undo what another manager has changed meanwhile.
+    const current = view.events.find(({ id }) => id === event?.id) ?? null;
+    const prices = (of: EventState | null) => formOf(of, view.site, decimalComma()).categories;
+    if ('categories' in result.action && event && current && JSON.stringify(prices(current)) !== JSON.stringify(prices(event))) {
+      setEvent({ ...event, categories: current.categories });
+      set({ categories: prices(current) });
+      return setFault(slip(() => messages.events.pricesChanged));
+    }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
     onClose();
     toast(messages.events.saved(form.name.trim()));

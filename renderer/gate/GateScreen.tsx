@@ -41,7 +41,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   const events = useGateEvents(view, settings.gate);
   const action = useAction();
   const field = useRef<HTMLInputElement>(null);
-  const counter = useRef(0);
+  const counter = useRef({ begun: 0, shown: 0 });
   useScannerField(field);
 
   const mayLeave = events.some(({ reentry }) => reentry);
@@ -54,18 +54,22 @@ export function GateScreen({ view }: { view: KioskView }) {
     field.current?.focus();
     if (code.trim() !== '') void scan(code.trim());
   };
-  const show = (read: string, answer: Answer) => {
-    counter.current += 1;
-    const key = counter.current;
+  /** Scans are shown in the order in which they were made. A slow "Checked in" must not cover the next guest's refusal. */
+  const show = async (read: string, response: Promise<Answer | null>) => {
+    const order = counter.current;
+    order.begun += 1;
+    const key = order.begun;
+    const answer = await response;
+    if (answer === null) return;
+    order.shown = Math.max(order.shown, key);
     const tone = toneOf(answer);
-    if (tone !== 'wait') play(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), code: read, answer }, ...old].slice(0, HISTORY + 1));
+    if (tone !== 'wait' && key === order.shown) play(SOUNDS[tone]);
+    setScans((old) => [{ key, at: siteTime(), code: read, answer }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
   };
   const scan = async (read: string) => {
     if (mode === 'verify') action.detach();
     const ticket = { code: read, ...gate };
-    const answer = await (mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
-    if (answer !== null) show(read, answer);
+    await show(read, mode === 'verify' ? send({ op: mode, ...ticket }) : action.run({ op: 'admit', action: mode, ...ticket }));
   };
   useScan((read) => void scan(read));
   const [last, ...earlier] = scans;
@@ -73,9 +77,12 @@ export function GateScreen({ view }: { view: KioskView }) {
   const undo = async ({ code: read, answer: done }: Scan) => {
     const isOut = done.ok && done.op === 'admit' && done.action === 'out';
     const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };
-    const first = await action.run(request);
-    const answer = first?.ok === false && first.reason === 'too_late' ? await action.run({ ...request, manager: true }) : first;
-    if (answer !== null) show(read, answer);
+    await show(
+      read,
+      action
+        .run(request)
+        .then((first) => (first?.ok === false && first.reason === 'too_late' ? action.run({ ...request, manager: true }) : first)),
+    );
   };
 
   return (

@@ -14,10 +14,12 @@ import { usualEnd } from './usualEnd';
 /** Asks how many tickets to hold, for whom and until when. */
 export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const { timeZone } = view.site;
-  const [events] = useState(() => offered(view.events, siteTime()).filter(canBeSold));
+  const onSale = offered(view.events, siteTime()).filter(canBeSold);
   const [name, setName] = useState('');
   const [n, setN] = useState('2');
-  const [event, setEvent] = useState(events[0]?.id ?? '');
+  const [event, setEvent] = useState(onSale[0]?.id ?? '');
+  // The chosen event stays in the list, so that the choice does not change under the clerk's finger.
+  const events = offered(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
   const usual = (id: string) => localInput(usualEnd(events.find((other) => other.id === id) ?? {}, siteTime()), timeZone);
   const [until, setUntil] = useState(() => usual(event));
   const { run, busy, fault, dialog } = useAction(onClose);

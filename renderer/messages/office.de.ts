@@ -302,6 +302,7 @@ export const officeDe: Texts<typeof officeEn> = {
     noneHint: 'Zum Anlegen „Neue Veranstaltung“ wählen.',
     closeTitle: (name) => `Verkauf für ${name} stoppen?`,
     closeText: 'Der Verkauf endet an allen Kiosken. Verkaufte Tickets bleiben gültig. Die Veranstaltung kann wieder geöffnet werden.',
+    pricesChanged: 'Jemand anderes hat die Preise geändert; sie werden jetzt angezeigt. Bitte die Änderung wiederholen.',
     callOff: 'Veranstaltung absagen',
     callOffTitle: (name) => `${name} absagen?`,
     callOffText: (n) =>

@@ -300,6 +300,7 @@ export const officeEn = {
     noneHint: 'Add one with New event.',
     closeTitle: (name: string) => `Stop sales for ${name}?`,
     closeText: 'Sales stop at all kiosks. Sold tickets stay valid. You can reopen it later.',
+    pricesChanged: 'Somebody else has changed the prices, which are now shown. Make your change again.',
     callOff: 'Cancel this event',
     callOffTitle: (name: string) => `Cancel ${name}?`,
     callOffText: (n: number) =>

@@ -87,7 +87,9 @@ function Content({
         <>
           <Head icon={Hourglass} title={messages.result.selling} />
           <p>{alone ? messages.reserve.saving : messages.result.sellingHint}</p>
-          <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
+          <p className="result-quiet">
+            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+          </p>
         </>
       );
     case 'checking':
@@ -98,7 +100,9 @@ function Content({
           <button type="button" className="button" onClick={onCancel}>
             {messages.result.cancelSale}
           </button>
-          <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
+          <p className="result-quiet">
+            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+          </p>
         </>
       );
     case 'cancelling':
@@ -106,7 +110,9 @@ function Content({
         <>
           <Head icon={Hourglass} title={messages.result.cancelling} />
           <p>{messages.result.cancellingText}</p>
-          <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
+          <p className="result-quiet">
+            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+          </p>
         </>
       );
     case 'cancelled':
@@ -114,7 +120,9 @@ function Content({
         <>
           <Head icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
-          <p className="result-quiet">{orderText(state.pending.order.items, view.events)}</p>
+          <p className="result-quiet">
+            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+          </p>
           <button type="button" className="button" onClick={onDismiss}>
             {messages.result.dismiss}
           </button>

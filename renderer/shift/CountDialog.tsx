@@ -1,5 +1,4 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
-import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
 import { useAction } from '../api/useAction';
@@ -20,7 +19,7 @@ interface CountDialogProps {
   /** It is the drawer of another clerk. */
   readonly isOther: boolean;
   readonly view: KioskView;
-  readonly onDone: (answer: ShiftAnswer) => void;
+  readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
@@ -35,7 +34,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   const { run, busy, fault, dialog } = useAction(onClose);
   const close = async () => {
     const response = await run({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } });
-    if (response?.ok && response.op === 'shift') onDone(response);
+    if (response?.ok) onDone();
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();

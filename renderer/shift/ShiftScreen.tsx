@@ -2,14 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
 import { allows } from '../../shared/access';
-import type { ShiftAnswer } from '../../shared/commands/shift';
 import type { KioskView } from '../../shared/service';
 import type { ShiftView } from '../../shared/shifts';
 import { routeQuery } from '../api/queries';
 import { PdfButton } from '../common/ExportButton';
 import { FaultLine } from '../common/Fault';
 import { logTime, money } from '../common/format';
-import { siteTime } from '../common/siteTime';
 import { messages } from '../messages';
 import { CountDialog } from './CountDialog';
 import { DrawerDialog, type Step } from './DrawerDialog';
@@ -25,14 +23,15 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   /** The shift whose drawer is being counted: the clerk's own, or one that another has left open. */
   const [counting, setCounting] = useState<ShiftView | null>(null);
   /** The shift that was just closed here, for its Z report. */
-  const [closed, setClosed] = useState<ShiftView | null>(null);
+  const [closed, setClosed] = useState<number | null>(null);
+  const zReport =
+    useQuery({ ...routeQuery('shifts', { before: (closed ?? 0) + 1, limit: 1 }), enabled: closed !== null }).data?.[0] ?? null;
   const mayList = allows(desk, ['reports']);
   const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
   const [looked, setLooked] = useState<number | null>(null);
 
   const listed = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
-  // Prefer the shift from the list: it includes later cancellations.
-  const own = closed === null ? desk.shift : listed(closed.shift)?.closed ? listed(closed.shift) : closed;
+  const own = closed === null ? desk.shift : zReport;
   const shown = looked === null ? own : listed(looked);
   return (
     <div className="page shift">
@@ -135,21 +134,14 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           shift={counting.shift === desk.shift?.shift ? desk.shift : (listed(counting.shift) ?? counting)}
           isOther={counting.shift !== desk.shift?.shift}
           view={view}
-          onDone={(answer) => {
+          onDone={() => {
             setCounting(null);
             setLooked(null);
-            setClosed(closedBy(counting, answer, desk.clerk?.id ?? counting.clerk));
+            setClosed(counting.shift);
           }}
           onClose={() => setCounting(null)}
         />
       )}
     </div>
   );
-}
-
-/** The Z report of a shift that was just closed; null if it was not. */
-function closedBy(shift: ShiftView, { closed, expected, slot }: ShiftAnswer, clerk: string): ShiftView | null {
-  if (closed === undefined) return null;
-  const { z, counted, difference } = closed;
-  return { ...shift, expected, closed: { z, at: siteTime(), slot, clerk, counted, difference, cancelledSince: null } };
 }

@@ -37,7 +37,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   sale: { roles: SALES, good: '2.1' },
   search: { roles: SALES, good: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },
   report: { roles: 'reports', good: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
-  shifts: { roles: 'reports', good: { before: 3, limit: 10 } },
+  shifts: { roles: 'sell reports', good: { before: 3, limit: 10 } },
   exportCsv: { roles: 'reports', good: { what: 'sales', query: { event: 'match' } } },
   exportPdf: { roles: 'sell reports', good: 'report' },
   openFile: { roles: PRINT, good: '/data/tickets/sale.pdf', anyText: true },
