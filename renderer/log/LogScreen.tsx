@@ -19,7 +19,7 @@ import { useLogFilter } from './useLogFilter';
 
 /** Height of a row. The style sheet has the same. */
 const ROW_PX = 64;
-const OVERSCAN = 8;
+const OVERSCAN = 4;
 /** Matches that a filter loads beyond the visible ones. */
 const FILTER_AHEAD = 100;
 const COLUMNS = ['slot', 'ballot', 'kiosk', 'what'] as const;
@@ -56,13 +56,17 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     useFlushSync: false,
   });
   const items = rows.getVirtualItems();
+  // Nobody can read rows that pass at more than a screenful per frame, so they are not loaded.
+  const top = rows.scrollOffset ?? 0;
+  const [scrolled, setScrolled] = useState({ to: 0, by: 0 });
+  if (top !== scrolled.to) setScrolled({ to: top, by: Math.abs(top - scrolled.to) });
+  const isFlying = rows.isScrolling && scrolled.by > items.length * ROW_PX;
   const pages = useLog(
-    items.map(({ index }) => listed.slotsAt(index).to),
+    (isFlying ? [] : items).map(({ index }) => listed.slotsAt(index).to),
     log,
     setLog,
   );
   const lastRow = items.at(-1)?.index ?? 0;
-  const top = rows.scrollOffset ?? 0;
   const isNewest = missed === null && anchor === null && top === 0;
   const isOldest = missed === null && stretch.oldest === log.firstSlot && top + (rows.scrollRect?.height ?? 0) >= rows.getTotalSize();
 
