@@ -185,7 +185,7 @@ describe('signing in', () => {
     expect(await session.signIn('eve', '1111')).toMatchObject({ ok: false, reason: 'unknown_clerk' });
     expect(await session.signIn('ann', '2222')).toEqual({ ok: true });
     expect(session.view()).toMatchObject({ state: 'signed_in', clerk: { id: 'ann' } });
-    expect(world.passed.map(({ request }) => request.op)).toEqual(['help']);
+    expect(world.passed).toEqual([]);
   });
 
   it('unlocks a locked screen, for the same clerk or another', async () => {

@@ -73,6 +73,7 @@ const EXCEPTIONS = {
   'storage/aside.ts': ['rename'], // moves
   'storage/segment.ts': ['open', 'write'], // appends
   'storage/witness.ts': ['open'], // overwrites a number in place
+  'window/profile.ts': ['writeFileSync'], // probes the disk
 };
 
 it('is the only module of the product that writes whole files', async () => {
