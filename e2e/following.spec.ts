@@ -49,6 +49,17 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
   await expect(page.locator('.event-prices')).toContainText('Child');
+  await page.keyboard.press('Escape');
+
+  const until = new Date(Date.now() + 600_000).toISOString();
+  const { hold } = (await one.ask(1, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } })) as { hold: string };
+  await go(page, 'Holds');
+  await page.getByRole('button', { name: 'Sell to Smith' }).click();
+  await page.getByText('Card', { exact: true }).click();
+  await page.locator('.sell-button').click();
+  await one.ask(1, { op: 'buy', hold, items: [{ n: 4 }] });
+  await expect(page.getByRole('dialog')).toContainText('This hold has ended');
+  await expect(page.locator('.sell-button')).toBeDisabled();
 });
 
 test('screens and routes follow the permissions of whoever is signed in', async ({ one }) => {
@@ -61,9 +72,11 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await go(page, 'Clerks');
   await page.getByTestId('clerk-ann').getByRole('button').click();
   await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['sell'] } });
+  await expect(page.getByRole('group').getByRole('checkbox', { checked: true })).toHaveCount(1);
+  await page.getByRole('checkbox', { name: 'Check in' }).check();
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  expect((await call(page, 'view')).desk.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell']);
+  expect((await call(page, 'view')).desk.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell', 'admit']);
   await signOut(page, 'Maria');
   await expect(call(page, 'sale', sale)).rejects.toThrow('nobody is signed in');
   await signIn(page, 'Ann', '1111');
@@ -82,4 +95,8 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);
   await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');
+  for (const active of [false, true]) {
+    await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', active } });
+    expect((await call(page, 'view')).desk.state).toBe('signed_out');
+  }
 });

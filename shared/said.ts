@@ -264,6 +264,7 @@ export const ENGLISH = {
   operator_only: () => 'only the operator can do this; use the command-line client',
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
   outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
+  actions_lost: () => 'the list of open actions was damaged; check the last actions before the restart in the log before you repeat one',
   still_checking: () => 'this was not sent, because an earlier attempt was still being checked; see its outcome under Messages',
   action_unsaved: (code: string) => `nothing was done, because this kiosk can't write to its disk (${code}); call the operator`,
   not_leading: (kiosk: KioskId) => `kiosk ${kiosk} has not become the leader; check that it is running, and try again`,

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -98,6 +98,12 @@ it('says that nothing was done only when no restart can send the command', async
   rmSync(file);
   mkdirSync(file);
   expect(await respond(refusal('no_majority'))).toBe(DONE);
+});
+
+it('warns if it cannot read what an earlier process has saved', () => {
+  expect(start().actions.warning).toBeNull();
+  writeFileSync(file, '[{');
+  expect(start().actions.warning).toMatchObject({ code: 'actions_lost' });
 });
 
 it('sends nothing that it cannot save', async () => {

@@ -4,7 +4,7 @@ import type { ActionsView } from '../../shared/actions';
 import { DELAYED_MS } from '../../shared/actions';
 import type { Answer, ProgressAnswer, Reason, Refusal } from '../../shared/answers';
 import type { RequestId } from '../../shared/commands/fields';
-import { say } from '../../shared/said';
+import { type Said, said, say } from '../../shared/said';
 import { type Command, commandSchema } from '../../shared/values';
 import { writeDurably } from '../storage/files';
 import { contentsOf } from '../tickets';
@@ -41,6 +41,8 @@ interface Action {
  * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
  */
 export class Actions extends EventEmitter<{ change: [] }> {
+  /** Set if the actions of an earlier process were lost. */
+  warning: Said | null = null;
   private readonly byId = new Map<RequestId, Action>();
   private version = 0;
   private writing: Promise<unknown> = Promise.resolve();
@@ -150,7 +152,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
     // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
-    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : contentsOf(of));
+    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : contentsOf(of).toLowerCase());
     const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
     return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
   }
@@ -179,7 +181,9 @@ export class Actions extends EventEmitter<{ change: [] }> {
     try {
       return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') this.log(`${this.file} can't be read: ${(error as Error).message}`);
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+      this.warning = said('actions_lost');
+      this.log(`${this.file} can't be read: ${(error as Error).message}`);
       return [];
     }
   }

@@ -71,6 +71,8 @@ export class ClerkSession {
     const clerks = this.clerks.map(viewOf);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
     const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk) ?? null;
+    // A clerk who was deactivated stays signed out, even after being activated again.
+    if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
     return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.shiftOf(clerk.id), clerks, demo };
   }

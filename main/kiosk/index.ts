@@ -479,7 +479,9 @@ class Kiosk implements RunningKiosk {
     const clock = clockWarning(this.replica.clockOffMs);
     const locality = localityWarning(this.files.site, this.engine.tickets.locality);
     const lost = lostReserveWarning(this.engine.escrow.lostReserve);
-    return [...reserveAlarms(this.engine.tickets, this.reserves), lost, clock, locality].filter((warning) => warning !== null);
+    return [...reserveAlarms(this.engine.tickets, this.reserves), lost, this.actions.warning, clock, locality].filter(
+      (warning) => warning !== null,
+    );
   }
 
   private logWarnings(): void {

@@ -258,6 +258,13 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await rm(folder, { recursive: true });
   });
 
+  it('prints a ticket once, however often the order names it', async () => {
+    const ticket = { event: log.item.event, number: log.item.tickets[0]! };
+    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket', tickets: [ticket, ticket, ticket] });
+    await reach('unknown');
+    expect(log.item.printed).toEqual([1, 0]);
+  });
+
   it('asks the clerk about each page, also after a restart, and never assumes that it was printed', async () => {
     await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
     await reach('unknown', 'unknown');

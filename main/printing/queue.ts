@@ -85,7 +85,9 @@ export class PrintQueue {
    */
   async add({ sale, clerk, tickets, receipt = false, printer, paper }: PrintOrder): Promise<readonly string[]> {
     await this.confirmations.takeBack();
-    const wanted = receipt ? [] : (tickets ?? sale.items.flatMap(({ event, tickets: own }) => own.map((number) => ({ event, number }))));
+    const named = receipt ? [] : (tickets ?? sale.items.flatMap(({ event, tickets: own }) => own.map((number) => ({ event, number }))));
+    // A ticket that is named twice would get two originals.
+    const wanted = named.filter((ticket, index) => !holds(named.slice(0, index), ticket));
     const busy = this.jobs.onTheirWay().filter((job) => job.sale === sale.sale);
     if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw told('receipt_under_way', sale.sale);
     if (busy.some(({ tickets: own }) => own.some((ticket) => holds(wanted, ticket)))) throw told('print_under_way', sale.sale);

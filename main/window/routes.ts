@@ -151,6 +151,8 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     membershipChanges: route(['kiosks'], nothing, () => reports.membershipChanges()),
     sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
     search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
+    /** What is left to refund of cancelled events. */
+    refunds: route(SALES_ACCESS, nothing, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
     /** The shifts below number `before`, newest first. Without the permission for reports, only the clerk's own. */
     shifts: route(

@@ -21,7 +21,10 @@ interface ClerkDialogProps {
 /** A clerk's name, permissions and PIN. */
 export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const [name, setName] = useState(clerk?.name ?? '');
-  const [permissions, setPermissions] = useState<readonly Permission[]>(clerk?.permissions ?? ['sell', 'reprint', 'admit']);
+  /** The boxes that were touched. All others follow the log. */
+  const [touched, setTouched] = useState<Partial<Record<Permission, boolean>>>({});
+  const current = view.desk.clerks.find(({ id }) => id === clerk?.id)?.permissions ?? ['sell', 'reprint', 'admit'];
+  const permissions = PERMISSIONS.filter((permission) => touched[permission] ?? current.includes(permission));
   const [pin, setPin] = useState('');
   const [active, setActive] = useState(clerk?.active ?? true);
   const { run, busy, fault, dialog } = useAction(onClose);
@@ -35,13 +38,13 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
     const taken = [...view.desk.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
       clerk === null
-        ? { kind: 'add', target: slugOf(title, taken, 'clerk'), name: title, permissions: [...permissions], pin }
+        ? { kind: 'add', target: slugOf(title, taken, 'clerk'), name: title, permissions, pin }
         : {
             kind: 'change',
             target: clerk.id,
             // Only what was edited, because another manager may have changed the rest meanwhile.
             ...(title === clerk.name ? {} : { name: title }),
-            ...(permissions === clerk.permissions ? {} : { permissions: [...permissions] }),
+            ...(Object.keys(touched).length === 0 ? {} : { permissions }),
             ...(active === clerk.active ? {} : { active }),
             ...(pin === '' ? {} : { pin }),
           };
@@ -64,9 +67,7 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
               <input
                 type="checkbox"
                 checked={permissions.includes(permission)}
-                onChange={(change) =>
-                  setPermissions((old) => (change.target.checked ? [...old, permission] : old.filter((other) => other !== permission)))
-                }
+                onChange={(change) => setTouched({ ...touched, [permission]: change.target.checked })}
               />
               <span>{messages.clerks.permissions[permission]}</span>
             </label>

@@ -22,6 +22,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   closed: 'Diese Veranstaltung ist geschlossen',
   none_here: 'Hier keine mehr: an anderen Kiosk verweisen',
   few_here: 'Der Vorrat reicht dafür nicht',
+  hold_ended: 'Reservierung beendet: neu wählen',
   hold_alone: 'Reservierungen brauchen das Netzwerk',
   quota_alone: 'Kategorien mit Kontingent brauchen das Netzwerk',
   no_quantity: 'Anzahl wählen',

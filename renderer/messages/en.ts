@@ -29,6 +29,7 @@ const obstacles: Readonly<Record<Obstacle, string>> = {
   closed: 'This event is closed',
   none_here: 'None left here: try another kiosk',
   few_here: 'Not that many left here: choose fewer',
+  hold_ended: 'This hold has ended: choose again',
   hold_alone: 'Held tickets need the network',
   quota_alone: 'A category with a quota needs the network',
   no_quantity: 'Choose a quantity',

@@ -83,6 +83,6 @@ function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
 
 /** Null while no event is cancelled, or before the first answer. */
 function useRefunds({ events }: KioskView): RefundsAnswer | null {
-  const { data } = useQuery({ ...routeQuery('execute', { op: 'refunds' }), enabled: events.some(({ cancelled }) => cancelled) });
+  const { data } = useQuery({ ...routeQuery('refunds'), enabled: events.some(({ cancelled }) => cancelled) });
   return data?.ok && data.op === 'refunds' ? data : null;
 }

@@ -8,14 +8,14 @@ interface ChargeDialogProps {
   /** Cents. */
   readonly amount: number;
   readonly currency: string;
-  /** A warning about tickets at kiosks that are cut off. */
-  readonly away: string | null;
+  /** Why this sale may be refused. */
+  readonly warning: string | null;
   readonly onApproved: () => void;
   readonly onClose: () => void;
 }
 
 /** The terminal is not connected to the kiosk, so the clerk says whether it has approved the payment. */
-export function ChargeDialog({ amount, currency, away, onApproved, onClose }: ChargeDialogProps) {
+export function ChargeDialog({ amount, currency, warning, onApproved, onClose }: ChargeDialogProps) {
   const text = useRef<HTMLParagraphElement>(null);
   // Enter must neither sell nor go back: the clerk may press it once too often.
   useLayoutEffect(() => {
@@ -23,7 +23,7 @@ export function ChargeDialog({ amount, currency, away, onApproved, onClose }: Ch
   }, []);
   return (
     <Dialog title={messages.payment.charge(money(amount, currency))} onClose={onClose}>
-      {away !== null && <p className="dialog-warning">{away}</p>}
+      {warning !== null && <p className="dialog-warning">{warning}</p>}
       <p className="charge" ref={text} tabIndex={-1}>
         {messages.payment.chargeText}
       </p>

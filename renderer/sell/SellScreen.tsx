@@ -219,7 +219,9 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <ChargeDialog
           amount={totalOf(charging.cart) - cashPart(charging.tender, totalOf(charging.cart))}
           currency={currency}
-          away={awayInCart(view, charging.cart, events)}
+          warning={
+            obstacle !== null && charging.cart === cart ? messages.sell.obstacles[obstacle] : awayInCart(view, charging.cart, events)
+          }
           onApproved={() => sellNow(charging)}
           onClose={() => setCharging(null)}
         />

@@ -30,6 +30,7 @@ export type Obstacle =
   | 'few_here'
   | 'hold_alone'
   | 'quota_alone'
+  | 'hold_ended'
   | 'sold_out'
   | 'closed'
   | 'not_for_sale'
@@ -50,6 +51,7 @@ export interface SellSituation {
   readonly event: EventState | null;
   readonly cart: Cart;
   readonly hold: Hold | null;
+  readonly holdEnded?: boolean;
   readonly sale: SaleState;
   readonly desk: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
   readonly tender: Tender;
@@ -60,7 +62,7 @@ export interface SellSituation {
  * Why the cart can't be sold; null if it can. Too few tickets left is not a reason: this kiosk's count may be old, and the log decides.
  * Only a kiosk that sells alone knows its count.
  */
-export function obstacleTo({ view, events, event, cart, hold, sale, desk, tender, currency }: SellSituation): Obstacle | null {
+export function obstacleTo({ view, events, event, cart, hold, holdEnded, sale, desk, tender, currency }: SellSituation): Obstacle | null {
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const standing = standingOf(view);
@@ -72,6 +74,7 @@ export function obstacleTo({ view, events, event, cart, hold, sale, desk, tender
     if (desk.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
+  if (holdEnded) return 'hold_ended';
   const alone = standing === 'alone';
   if (alone && hold !== null) return 'hold_alone';
   const wanted = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));

@@ -34,6 +34,8 @@ export interface OrderDesk {
   setCart(cart: Cart, hold?: string): void;
   /** The hold that the tickets in the cart come from; null for none. */
   readonly hold: Hold | null;
+  /** The cart was filled from a hold that has since been sold, been released or expired. */
+  readonly holdEnded: boolean;
   /** Adds all tickets of a hold to the cart. Those of another hold are put back. */
   takeHold(event: EventState, hold: Hold): void;
 }
@@ -95,12 +97,13 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
       put(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), held?.hold.id);
     },
     hold: held?.hold ?? null,
+    holdEnded: heldBy !== null && held === null,
     takeHold: ({ id, categories }, hold) => {
       const { id: category, price } = categories[0]!;
       choose({ event: id, category: null });
       if (held?.hold.id === hold.id) return;
       // One sale takes from one hold.
-      const before = held === null ? cart : [];
+      const before = heldBy === null ? cart : [];
       setCart(withLine(before, { event: id, category, price }, countOfLine(before, id, category) + hold.n));
       setHeldBy(hold.id);
       setTender(EXACT_CASH);

@@ -36,6 +36,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   membershipChanges: { roles: 'kiosks', good: undefined },
   sale: { roles: SALES, good: '2.1' },
   search: { roles: SALES, good: { event: 'match', from: 0, kiosk: 1, limit: 20 }, optional: ['event', 'from', 'kiosk'] },
+  refunds: { roles: SALES, good: undefined },
   report: { roles: 'reports', good: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
   shifts: { roles: 'sell reports', good: { before: 3, limit: 10 } },
   exportCsv: { roles: 'reports', good: { what: 'sales', query: { event: 'match' } } },
