@@ -2,8 +2,12 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { killSelfAfter } from '../childProcess';
 import { endLog, FATAL_STATUS, failStop, keepLog, log, withoutSecrets } from './failStop';
 import { LogFile } from './logFile';
+import { STOP_KILL_MS } from './timing';
+
+vi.mock('../childProcess');
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -21,6 +25,8 @@ describe('a kiosk', () => {
     failStop();
     for (const name of ['uncaughtException', 'unhandledRejection']) listeners.get(name)!(new Error(name));
     expect(exit.mock.calls).toEqual([[FATAL_STATUS], [FATAL_STATUS]]);
+    // Writing the last lines may hang, and so may the exit.
+    expect(killSelfAfter).toHaveBeenCalledWith(STOP_KILL_MS, 'KILL');
     expect(said.mock.calls.map(([text]) => String(text))).toEqual([
       expect.stringContaining('uncaught: Error: uncaughtException'),
       expect.stringContaining('uncaught: Error: unhandledRejection'),

@@ -54,6 +54,7 @@ export function limitShutdown(status = 0): void {
  */
 export function failStop(): void {
   const die = (error: unknown) => {
+    limitShutdown(FATAL_STATUS);
     log(`uncaught: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     endLog();
     process.exit(FATAL_STATUS);
