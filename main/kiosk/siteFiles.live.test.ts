@@ -14,4 +14,8 @@ it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site 
   const pipe = await open(site.siteFile, 'w');
   onTestFinished(() => pipe.close());
   expect(await site.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'during' })).toMatchObject({ tickets: [2] });
+  // add_kiosk reads the file too. Together, these reads could take all four of Node's file threads.
+  const responses = await Promise.all([6, 7, 8, 9].map((kiosk) => site.ask(1, { op: 'add_kiosk', kiosk })));
+  for (const response of responses) expect(response).toMatchObject({ reason: 'unknown_kiosk' });
+  expect(await site.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'after' })).toMatchObject({ tickets: [3] });
 });

@@ -1,10 +1,13 @@
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/site';
+import { withTimeout } from '../../shared/timeout';
 import type { TicketKey } from '../signing/code';
-import { type Bundle, findKiosk, type Loaded, loadBundle, loadSite } from '../site/load';
+import { type Bundle, findKiosk, type Loaded, loadBundle, loadSite, parseSiteText } from '../site/load';
 import { loadTicketKey, ticketKeyFiles } from '../site/ticketKeys';
 import { Credentials } from './credentials';
+import { SITE_FILE_MS } from './timing';
 import { Watched } from './watched';
 
 export interface Files {
@@ -46,6 +49,9 @@ export class SiteFiles {
   private readonly siteChanges: Watched;
   private readonly keyChanges: Watched;
   private isReviewing = false;
+  private latestRead = 0;
+  private appliedRead = 0;
+  private refreshing: Promise<void> | null = null;
 
   constructor(
     private readonly sitePath: string,
@@ -84,13 +90,25 @@ export class SiteFiles {
   private async readChanges(): Promise<void> {
     const renewed = await this.credentials.renewed();
     if (renewed !== null) this.ports.onRenewed(renewed);
-    if (await this.siteChanges.changed()) await this.refreshSite();
+    if (await this.siteChanges.changed()) await this.readSite();
     if (await this.keyChanges.changed()) await this.refreshKeys();
   }
 
-  /** Reads the site file again. An invalid or half-copied one is ignored. */
+  /** Reads the site file now, and waits at most SITE_FILE_MS for it. Concurrent calls share one read. */
   async refreshSite(): Promise<void> {
-    const loaded = await loadSite(this.sitePath);
+    this.refreshing ??= this.readSite().finally(() => {
+      this.refreshing = null;
+    });
+    await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.ports.log(error.message));
+  }
+
+  /** An unreadable, invalid or half-copied file is ignored. */
+  private async readSite(): Promise<void> {
+    const read = ++this.latestRead;
+    const loaded = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
+    // A slow read must not undo a later one, which may have revoked a certificate.
+    if (read < this.appliedRead) return;
+    this.appliedRead = read;
     if (!loaded.ok || loaded.value.uid !== this.site.uid) return;
     const before = this.site.revoked ?? [];
     const site = loaded.value;

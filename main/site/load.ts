@@ -43,9 +43,13 @@ export async function loadSite(file: string): Promise<Loaded<SiteFile>> {
   const demo = isInstalled() ? '' : ', or run `npm start` for the demo site';
   const make = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
   const text = readText(file, 'site file', filesAnew(file, make));
-  if (!text.ok) return text;
+  return text.ok ? parseSiteText(file, text.value) : text;
+}
+
+/** Checks the text of a site file. `file` is only used in the error. */
+export function parseSiteText(file: string, text: string): Loaded<SiteFile> {
   // Some editors write a byte order mark at the start.
-  const parsed = parseSite(text.value.replace(/^\uFEFF/, ''));
+  const parsed = parseSite(text.replace(/^\uFEFF/, ''));
   if (parsed.ok) return { ok: true, value: parsed.site };
   const remedy = filesAnew(file, '');
   return refused(`the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
