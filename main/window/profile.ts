@@ -4,6 +4,9 @@ import path from 'node:path';
 import { log } from '../kiosk/failStop';
 import { app } from './electron';
 
+/** Chromium's lock is a socket up to 46 bytes below the temporary folder. Chromium crashes if that path exceeds Linux's 107 bytes. */
+const TMPDIR_BYTES_MAX = 61;
+
 /**
  * Makes `folder` Chromium's profile and locks it. Call it before Chromium writes anything. Returns false if another process has the lock.
  *
@@ -11,6 +14,10 @@ import { app } from './electron';
  * opens without the lock, so that it can say what is wrong with the disk. This is safe because the data folder has a lock of its own.
  */
 export function claimProfile(folder: string): boolean {
+  if (process.platform === 'linux' && Buffer.byteLength(os.tmpdir()) > TMPDIR_BYTES_MAX) {
+    log(`using /tmp, because the path of the temporary folder is too long for a socket: ${os.tmpdir()}`);
+    process.env.TMPDIR = '/tmp';
+  }
   app.setPath('userData', folder);
   if (app.requestSingleInstanceLock()) return true;
   for (const needed of [folder, os.tmpdir()]) {

@@ -9,7 +9,9 @@ const START_MS = 15_000;
  * @param {{ name: string } | null} display a virtual display; null for the user's own
  */
 export function windowEnvironment(display) {
-  const env = display === null ? process.env : { ...process.env, DISPLAY: display.name };
+  // Editors that are built on Electron pass this variable on. With it, Electron runs as plain Node and opens no window.
+  const { ELECTRON_RUN_AS_NODE: _, ...inherited } = process.env;
+  const env = display === null ? inherited : { ...inherited, DISPLAY: display.name };
   return env.DISPLAY ? { ...env, XDG_SESSION_TYPE: 'x11' } : env;
 }
 

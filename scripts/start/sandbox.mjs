@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import os from 'node:os';
 import { say } from '../setup/report.mjs';
+import { windowEnvironment } from './display.mjs';
 
 const PROBE_MS = 30_000;
 /** @type {boolean | undefined} */
@@ -33,6 +34,7 @@ function findObstacle(electron) {
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {
     // A failed start may leave a core dump.
     cwd: os.tmpdir(),
+    env: windowEnvironment(null),
     encoding: 'utf8',
     timeout: PROBE_MS,
     killSignal: 'SIGKILL',
