@@ -1,5 +1,4 @@
 import { spawnSync } from 'node:child_process';
-import os from 'node:os';
 import { say } from '../setup/report.mjs';
 import { windowEnvironment } from './display.mjs';
 
@@ -33,7 +32,7 @@ function findObstacle(electron) {
   if (process.getuid() === 0) return 'it does not work for root';
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {
     // A failed start may leave a core dump.
-    cwd: os.tmpdir(),
+    cwd: '/tmp',
     env: windowEnvironment(null),
     encoding: 'utf8',
     timeout: PROBE_MS,
