@@ -59,8 +59,12 @@ export function failStop(): void {
     endLog();
     process.exit(FATAL_STATUS);
   };
-  // A desktop sends these streams to a file. If its disk is full, the kiosk has to stay up to say so.
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+  for (const stream of [process.stdout, process.stderr]) {
+    // A desktop sends these streams to a file. If its disk is full, the kiosk has to stay up to say so.
+    stream.on('error', () => undefined);
+    // Node blocks on a terminal, so Ctrl-S would freeze the kiosk. There is no public API for this, and it has no effect on Windows.
+    if (stream.isTTY) (stream as { _handle?: { setBlocking(on: boolean): void } })._handle?.setBlocking(false);
+  }
   process.on('uncaughtException', die);
   process.on('unhandledRejection', die);
 }
