@@ -312,6 +312,7 @@ describe('a clerk', () => {
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
     }
     expect(await run(renew('ann'))).toMatchObject({ ok: true });
+    expect(session.view().state).toBe('signed_out');
     expect(await session.signIn('ann', '2222')).toMatchObject({ ok: false });
     expect(await session.signIn('ann', '4444')).toEqual({ ok: true });
   });

@@ -46,6 +46,8 @@ interface Allowed {
 
 interface SignedIn {
   readonly clerk: string;
+  /** The hash of the clerk's PIN at the time. */
+  readonly pinKey: string | undefined;
   readonly locked: boolean;
 }
 
@@ -70,8 +72,8 @@ export class ClerkSession {
     const { signedIn } = this;
     const clerks = this.clerks.map(viewOf);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
-    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk) ?? null;
-    // A clerk who was deactivated stays signed out, even after being activated again.
+    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.pinKey(id) === signedIn.pinKey) ?? null;
+    // Deactivating a clerk or changing the PIN ends the session for good.
     if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
     return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.shiftOf(clerk.id), clerks, demo };
@@ -163,7 +165,7 @@ export class ClerkSession {
       if (!made.ok) return false;
     }
     if (this.shiftOf(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
-    this.signedIn ??= { clerk: id, locked: false };
+    this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
     this.parts.onChange();
     return true;
   }
@@ -185,8 +187,12 @@ export class ClerkSession {
     return cash ? refused(request, 'no_shift', say('cash_back_drawer', name)) : null;
   }
 
+  private pinKey(clerk: string): string | undefined {
+    return this.parts.tickets().clerks.get(clerk)?.pin.key;
+  }
+
   private enter(clerk: string): void {
-    this.signedIn = { clerk, locked: false };
+    this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
     this.parts.onChange();
   }
 
