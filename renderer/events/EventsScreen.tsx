@@ -79,7 +79,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       )}
       {ending !== null && (
         <EndingDialog
-          ending={ending}
+          ending={{ ...ending, event: view.events.find(({ id }) => id === ending.event.id) ?? ending.event }}
           onClose={() => setEnding(null)}
           onEnd={() => {
             const { kind, event } = ending;
