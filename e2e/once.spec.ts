@@ -3,8 +3,8 @@ import type { BuyAnswer } from '../shared/commands/buy';
 import type { ShowAnswer } from '../shared/commands/show';
 import { CALL_CHANNEL } from '../shared/ipc';
 import { call, execute } from './api';
-import { chip, createManager, go, openShift, signIn, signOut, typeAmount } from './clerk';
-import { type Cluster, expect, result, test } from './cluster';
+import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './clerk';
+import { type Cluster, expect, result, sell, test } from './cluster';
 import { cleanInThemes, tidy } from './looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
@@ -264,4 +264,19 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await call(page, 'lock');
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Done · $7.00 paid in');
+});
+
+test('an action that waits for the disk says so, and ends when the disk answers', async ({ one }) => {
+  const { app, page } = await openAlone(one);
+  await app.evaluate((electron) => {
+    const { promises } = process.getBuiltinModule('node:fs');
+    const { rename } = promises;
+    const repaired = process.getBuiltinModule('node:events').once(electron.app, 'disk-repaired');
+    promises.rename = (from, to) => repaired.then(() => rename(from, to));
+  });
+  await sell(page, 1);
+  await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');
+  await app.evaluate((electron) => electron.app.emit('disk-repaired'));
+  await expect(result(page)).toContainText('Ticket 1');
+  await expect(page.getByTestId('write_stalled')).toBeHidden();
 });

@@ -295,6 +295,8 @@ export const ENGLISH = {
   // What stops a kiosk.
   file_failed: (work: FileWork, file: string, code: string) =>
     `could not ${FILE_WORK[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
+  write_stalled: (file: string) =>
+    `the disk does not answer, so sales or printing may be stuck; use another kiosk, and check the disk with ${file}`,
   disk_silent: (folder: string) =>
     `the disk with ${folder} does not answer, so this kiosk can't sell: use another kiosk, and check the disk`,
   snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; restart this kiosk with --rejoin`,

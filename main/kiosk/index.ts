@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
 import type { ChosenPrinter } from '../../shared/printing';
 import type { ReserveView } from '../../shared/reserves';
-import { englishOf, type Said, saidOf, told } from '../../shared/said';
+import { englishOf, type Said, said, saidOf, told } from '../../shared/said';
 import type { KioskService, KioskView } from '../../shared/service';
 import { type KioskSpec, type Locality, localityOf } from '../../shared/site';
 import { TimeoutError, withTimeout } from '../../shared/timeout';
@@ -13,6 +13,7 @@ import type { ReplicaView } from '../paxos';
 import { dataFolder, witnessFolder } from '../site/folders';
 import { type Loaded, refused } from '../site/load';
 import { type FencesByKind, readFences, type Store, writeFences } from '../storage';
+import { findStalledWrite } from '../storage/files';
 import type { Actions } from './actions';
 import type { ClerkSession } from './clerkSession';
 import { clockWarning } from './clockWarning';
@@ -35,7 +36,17 @@ import { Requests } from './requests';
 import { lostReserveWarning, reserveAlarms, reserveViews } from './reserveViews';
 import { SalesGuard } from './salesGuard';
 import { type Files, readSiteFiles, SiteFiles } from './siteFiles';
-import { EXIT_MS, HAND_OVER_MS, QUIET_REVIEW_MS, REVIEW_MS, STARTING_MS, STOP_MS, STOP_PRINTING_MS, UPKEEP_MS } from './timing';
+import {
+  EXIT_MS,
+  HAND_OVER_MS,
+  QUIET_REVIEW_MS,
+  REVIEW_MS,
+  STARTING_MS,
+  STOP_MS,
+  STOP_PRINTING_MS,
+  UPKEEP_MS,
+  WRITE_STALLED_MS,
+} from './timing';
 import { viewOf } from './view';
 import { ViewFeed } from './viewFeed';
 
@@ -478,8 +489,10 @@ class Kiosk implements RunningKiosk {
   private get warnings(): readonly Said[] {
     const clock = clockWarning(this.replica.clockOffMs);
     const locality = localityWarning(this.files.site, this.engine.tickets.locality);
+    const file = findStalledWrite(WRITE_STALLED_MS);
+    const stalled = file === null ? null : said('write_stalled', file);
     const lost = lostReserveWarning(this.engine.escrow.lostReserve);
-    return [...reserveAlarms(this.engine.tickets, this.reserves), lost, this.actions.warning, clock, locality].filter(
+    return [...reserveAlarms(this.engine.tickets, this.reserves), lost, stalled, this.actions.warning, clock, locality].filter(
       (warning) => warning !== null,
     );
   }

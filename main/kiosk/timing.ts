@@ -22,6 +22,8 @@ export const CROWD = 2;
 export const CROWD_MAX = 256;
 /** If a write takes this long, the kiosk stops selling and says so, until the disk answers. */
 export const DISK_SILENT_MS = 800;
+/** If writing any other file takes this long, the kiosk warns of it. */
+export const WRITE_STALLED_MS = 5_000;
 /** A data folder that is not open after this time is reported. With a million sales it takes two seconds. */
 export const OPENING_MS = 10_000;
 /** A kiosk with another log counts as running for this long after it was last heard. */

@@ -73,6 +73,14 @@ export async function madeAt(file: string | FileHandle): Promise<string> {
 /** Text (written as UTF-8), bytes, a stream, or a function from the new file's `madeAt` to its text. */
 export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
 
+/** When each write in flight began, by the monotonic clock. */
+const writesInFlight = new Map<string, number>();
+
+/** Returns a file that `writeDurably` has been writing for at least this many milliseconds, or null. */
+export function findStalledWrite(ms: number): string | null {
+  return [...writesInFlight].find(([, began]) => performance.now() - began >= ms)?.[0] ?? null;
+}
+
 /**
  * Creates or replaces a file atomically, and resolves once it is durable. A reader, also after a crash, finds either the old contents or
  * the new ones. Every whole file of the product is written here. Calls for the same file must not overlap.
@@ -80,6 +88,11 @@ export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made:
  * @throws the error of the system or the stream
  */
 export async function writeDurably(file: string, contents: Contents, mode = FILE_MODE): Promise<void> {
+  writesInFlight.set(file, performance.now());
+  await replaceFile(file, contents, mode).finally(() => writesInFlight.delete(file));
+}
+
+async function replaceFile(file: string, contents: Contents, mode: number): Promise<void> {
   const temporary = `${file}${UNFINISHED}`;
   const fill = async (handle: FileHandle) => {
     const data = typeof contents === 'function' ? contents(await madeAt(handle)) : contents;

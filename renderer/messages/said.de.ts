@@ -324,6 +324,8 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
 
   file_failed: (work, file, code) =>
     `${FILE_WORK[work](file)} (${code}); ${REMEDIES[code] ?? 'die Festplatte prüfen und diesen Kiosk neu starten'}`,
+  write_stalled: (file) =>
+    `die Festplatte antwortet nicht, Verkauf oder Druck können hängen; einen anderen Kiosk benutzen und die Festplatte mit ${file} prüfen`,
   disk_silent: (folder) =>
     `die Festplatte mit ${folder} antwortet nicht, darum wird hier nichts verkauft: an einem anderen Kiosk verkaufen und die Festplatte prüfen`,
   snapshot_damaged: (file) => `die Snapshot-Datei ${file} ist beschädigt oder fehlt; diesen Kiosk mit --rejoin neu starten`,
