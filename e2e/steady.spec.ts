@@ -185,7 +185,7 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Later' }).click();
   await expect(result(page)).toContainText('Not printed');
 
-  await saveSettings(page, { language: 'en', theme: 'light', lockMinutes: 0, printsAtOnce: true });
+  await saveSettings(page, { printsAtOnce: true });
   await page.reload();
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
     await touch();
