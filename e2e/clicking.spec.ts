@@ -77,6 +77,8 @@ function look(timeoutMs: number) {
     changes.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
     for (const event of ['input', 'focusin'])
       document.addEventListener(event, ({ target }) => target instanceof HTMLInputElement && resolve(true), { once: true });
+    // The browser's own message about a half-typed date is not part of the page.
+    document.addEventListener('invalid', () => resolve(true), { once: true, capture: true });
     setTimeout(() => resolve(false), timeoutMs);
   });
   Object.assign(window, { answered });
