@@ -404,6 +404,8 @@ const SIZES = [
 test('unfinished sales and warnings at three sizes, light and dark: nothing is hidden, and axe finds nothing', async ({
   cluster,
 }, info) => {
+  // It takes over fifty screenshots.
+  test.slow();
   const { clerk, others } = await sellIntoTheDark(cluster);
   await cluster.close(clerk);
   const { app, page } = await cluster.open(clerk);
