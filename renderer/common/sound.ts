@@ -6,11 +6,14 @@ const NOTE_S = 0.12;
 const VOLUME = 0.15;
 
 let audio: AudioContext | null = null;
+/** The notes that have not ended yet. */
+let playing = 0;
 
 /** Tells without a look at the screen how it went. */
 export function play(sound: keyof typeof NOTES): void {
   if (!currentSettings().sound) return;
   audio ??= new AudioContext();
+  void audio.resume();
   for (const [index, frequency] of NOTES[sound].entries()) {
     const from = audio.currentTime + index * NOTE_S;
     const note = new OscillatorNode(audio, { frequency, type: 'triangle' });
@@ -19,5 +22,11 @@ export function play(sound: keyof typeof NOTES): void {
     note.connect(volume).connect(audio.destination);
     note.start(from);
     note.stop(from + 2 * NOTE_S);
+    playing += 1;
+    // A running context keeps two processes busy with silence.
+    note.onended = () => {
+      playing -= 1;
+      if (playing === 0) void audio?.suspend();
+    };
   }
 }
