@@ -62,6 +62,11 @@ export class PrintQueue {
     return () => this.listeners.delete(listener);
   }
 
+  /** Like `kick`, but only at first and while a job is unfinished. An idle queue need not ask the spooler after each sale. */
+  resume(): void {
+    if (this.version === 0 || this.confirmations.areDue || this.jobs.all.some(({ state }) => state !== 'done')) this.kick();
+  }
+
   /** Checks again soon: something that jobs wait for may have happened. */
   kick(): void {
     if (this.ended) return;

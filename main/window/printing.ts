@@ -1,5 +1,4 @@
 import type { PrintLanguage } from '../../shared/printing';
-import type { KioskService } from '../../shared/service';
 import type { RunningKiosk } from '../kiosk';
 import { CupsSpooler, type DocumentPrinter, type PageParts, PrintQueue, renderJob, type Spooler } from '../printing';
 import { HiddenPage } from './hiddenPage';
@@ -9,7 +8,7 @@ import { SystemSpooler } from './systemSpooler';
 
 /** By this time a kiosk sells or says why it can't. */
 const FIRST_LOOK_MS = 1_000;
-/** Time for the page to draw a change, also on a slow machine. */
+/** The page gets this time to draw a change first, because the queue's first round loads the code for printers. */
 const DRAWN_MS = 100;
 
 export interface PrintingParts {
@@ -65,22 +64,7 @@ export function setupPrinting(parts: PrintingParts): PrintQueue {
     log: parts.log,
     firstLookMs: FIRST_LOOK_MS,
   });
-  kickOnChange(service, queue);
+  // Jobs wait for a majority or for the outcome of a sale. Either changes the view.
+  service.subscribe(({ connection }) => connection !== 'starting' && setTimeout(() => queue.resume(), DRAWN_MS));
   return queue;
-}
-
-/**
- * Jobs wait for a majority or for the outcome of a sale, which come with the log. Nothing can be printed while the kiosk starts. The code
- * for printers is loaded after the page had time to show that the kiosk sells.
- */
-function kickOnChange(service: KioskService, queue: PrintQueue): void {
-  let applied = service.view().applied;
-  let connection = service.view().connection;
-  service.subscribe((view) => {
-    if (view.connection === 'starting' || (view.applied === applied && view.connection === connection)) return;
-    const wait = connection === 'starting' ? DRAWN_MS : 0;
-    ({ applied, connection } = view);
-    if (wait === 0) queue.kick();
-    else setTimeout(() => queue.kick(), wait);
-  });
 }
