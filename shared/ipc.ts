@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import type { Access } from './access';
 import type { ElsewhereSale } from './printing';
 import type { Said } from './said';
-import type { SaleView } from './service';
+import type { SaleRef } from './service';
 
 /** The page calls all routes on one channel, and receives their new results on the other. */
 export const CALL_CHANNEL = 'kiosk:call';
@@ -24,11 +24,14 @@ export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
 /** Errors are returned as values, because IPC would change their class. */
 export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: Said };
 
+/** The whole result of a route, or a JSON Patch (RFC 6902) to the result of the previous update. */
+export type Update = { readonly result: object } | { readonly patch: readonly object[] };
+
 /** The page's only connection, as `window.kiosk`. */
 export interface Bridge {
   call(route: string, argument?: unknown): Promise<IpcReply>;
-  /** Calls the listener whenever the main process sends the new result of a route. */
-  onUpdate(listener: (route: string, result: unknown) => void): void;
+  /** Calls the listener whenever the result of a pushed route has changed. */
+  onUpdate(listener: (route: string, update: Update) => void): void;
 }
 
 /** counter: full screen, locked keys, and a PIN to leave. demo: opened by `npm start`, which starts other kiosks on request. */
@@ -51,7 +54,7 @@ export interface TicketDocument {
 export interface OpenSalesView {
   readonly version: number;
   /** Committed sales of this kiosk that were not completely printed. */
-  readonly unprinted: readonly SaleView[];
+  readonly unprinted: readonly SaleRef[];
   /** Unprinted sales of other kiosks, newest first. */
   readonly elsewhere: readonly ElsewhereSale[];
 }

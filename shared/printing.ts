@@ -1,5 +1,5 @@
 import type { Said } from './said';
-import type { SaleView } from './service';
+import type { SaleRef } from './service';
 
 /**
  * - queued: waits in this kiosk.
@@ -115,8 +115,7 @@ export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrint
 }
 
 /** An unprinted sale of another kiosk. */
-export interface ElsewhereSale {
-  readonly sale: SaleView;
+export interface ElsewhereSale extends SaleRef {
   /** Its kiosk is not reachable from here. */
   readonly away: boolean;
 }

@@ -166,6 +166,9 @@ export interface SaleView {
   }[];
 }
 
+/** Identifies a sale without its details. */
+export type SaleRef = Pick<SaleView, 'sale' | 'requestId' | 'kiosk'>;
+
 export interface LogPageView {
   readonly entries: readonly LogEntryView[];
   readonly firstSlot: Slot;

@@ -47,6 +47,7 @@ import {
   UPKEEP_MS,
   WRITE_STALLED_MS,
 } from './timing';
+import { UnprintedSales } from './unprintedSales';
 import { viewOf } from './view';
 import { ViewFeed } from './viewFeed';
 
@@ -76,6 +77,7 @@ export interface RunningKiosk {
   readonly session: ClerkSession;
   /** What that clerk can look up. */
   readonly reports: Reports;
+  readonly unprinted: UnprintedSales;
   readonly ready: { readonly kiosk: KioskId; readonly pid: number; readonly port: number };
   readonly dataFolder: string;
   readonly site: Locality & { readonly uid: string };
@@ -130,6 +132,7 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
 /** Builds one kiosk from its parts, connects them, and starts and stops them in order. */
 class Kiosk implements RunningKiosk {
   readonly stopped: Promise<number>;
+  readonly unprinted: UnprintedSales;
   private resolveStopped: (status: number) => void = () => {};
   private readonly self: KioskSpec;
   private readonly files: SiteFiles;
@@ -155,6 +158,8 @@ class Kiosk implements RunningKiosk {
   private leaving: Promise<void> | null = null;
   /** It has been able to sell since its start, so it is no longer "starting". */
   private begun = false;
+  /** How this kiosk could sell after the last event. The screen shows a change at once. */
+  private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   private startingUntil = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -202,6 +207,7 @@ class Kiosk implements RunningKiosk {
       onFatal: (error) => this.fatal(error),
     });
     const { engine, history } = this;
+    this.unprinted = new UnprintedSales(engine);
     this.fences = new Fences(fences, {
       progress: () => this.replica,
       isMember: () => engine.tickets.isMember(store.incarnation),
@@ -400,7 +406,10 @@ class Kiosk implements RunningKiosk {
       this.fences.lift();
     }
     this.requests.settled();
-    this.feed.changed();
+    const mode = this.engine.escrow.alone ? 'offline' : this.engine.selling ? 'online' : 'waiting';
+    if (mode === this.mode) this.feed.changed();
+    else this.feed.changedUrgently();
+    this.mode = mode;
   }
 
   private startReviews(): void {
@@ -460,7 +469,7 @@ class Kiosk implements RunningKiosk {
     this.options.log(`kiosk ${this.self.id} has stopped voting: ${error.message}`);
     this.requests.fail();
     void this.links.close();
-    this.feed.changed();
+    this.feed.changedUrgently();
   }
 
   private fatal(error: Error): void {

@@ -111,7 +111,7 @@ export class Requests implements KioskService {
       command: (request) => this.handle(request, { kind: 'operator' }),
       openCommand: (id) => this.openCommand(id),
       confirm: () => this.reads.confirm(),
-      onChange: () => feed.changed(),
+      onChange: () => feed.changedUrgently(),
       now,
     });
     const kioskName = (id: KioskId) => links.addresses.get(id)?.name ?? `Kiosk ${id}`;
@@ -139,6 +139,7 @@ export class Requests implements KioskService {
       }),
     );
     if (clerk === OPERATOR) this.session.onAnswer(response);
+    this.parts.feed.changedUrgently();
     return response;
   }
 

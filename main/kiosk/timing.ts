@@ -5,10 +5,10 @@ export const CONFIRM_MS = 5_000;
 /** How often open requests are checked and the ages on the screen updated; also on a quiet site. */
 export const REVIEW_MS = 100;
 export const QUIET_REVIEW_MS = 1_000;
-/** Screens get a new view at most this often. */
-export const VIEW_MS = 16;
-/** Minimum time between views while a kiosk starts: drawing each step would slow the start down. */
-export const STARTING_VIEW_MS = 100;
+/** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
+export const VIEW_MS = 500;
+/** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */
+export const FOLLOW_UP_VIEW_MS = 150;
 /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 16_384;

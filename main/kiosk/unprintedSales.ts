@@ -1,124 +1,59 @@
-import type { LogEntryView } from '../../shared/answers';
-import type { KioskId, Slot } from '../../shared/ballot';
-import type { KioskService, SaleView } from '../../shared/service';
+import type { KioskId } from '../../shared/ballot';
+import type { SaleRef } from '../../shared/service';
+import type { Engine } from '../engine';
+import { needsPrinting, saleId, type Tickets } from '../tickets';
 
-/** Log entries per page. */
-const PAGE_SLOTS = 500;
-/** After a start, only this many commands are searched: unprinted sales are recent. */
-const LOOK_BACK_COMMANDS = 20_000;
-const LOOK_BACK_SLOTS = 10_000;
-/** Most sales in each list. */
-const SALES_MAX = 100;
+/** After a start, only this many sales are searched, because unprinted sales are recent. */
+export const LOOK_BACK_SALES = 20_000;
+/** The most sales that are listed for each kiosk. */
+export const LISTED_MAX = 100;
 
 /**
- * Sales with tickets that may not be printed, found in the log and the ledger. So they are offered again after a restart, and at another
- * kiosk if theirs stays dead.
+ * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered again
+ * after a restart, and at another kiosk if their own stays offline.
  */
 export class UnprintedSales {
-  private readonly candidates = new Set<string>();
-  /** The slots [low, high] have been read; none if low > high. */
-  private low: Slot = 0;
-  private high: Slot = 0;
-  private firstSlot: Slot = 1;
-  private slotsLeft = LOOK_BACK_SLOTS;
-  private commandsLeft = LOOK_BACK_COMMANDS;
-  private applied: Slot = 0;
-  private reading = false;
+  /** For each kiosk, the rows in the table of sales that were unprinted when last checked, oldest first. */
+  private readonly rows = new Map<KioskId, number[]>();
+  private indexed: Tickets | null = null;
+  private nextRow = 0;
 
-  /** @param onChange called when the list may have changed */
-  constructor(
-    private readonly service: Pick<KioskService, 'log' | 'sale'>,
-    private readonly kiosk: KioskId,
-    private readonly onChange: () => void,
-    private readonly log: (line: string) => void,
-  ) {}
+  constructor(private readonly engine: Pick<Engine, 'tickets'>) {}
 
-  /** The log is applied up to this slot. @param unreported the sales that only the ledger has */
-  follow(applied: Slot, unreported: readonly string[] = []): void {
-    for (const sale of unreported) this.candidates.add(sale);
-    this.applied = applied;
-    void this.read();
+  /** Returns the newest unprinted sales of each kiosk, newest first. It reads only these, and the sales made since the last call. */
+  list(): readonly SaleRef[] {
+    this.catchUp();
+    return [...this.rows.values()]
+      .flatMap((rows) => this.findNewest(rows))
+      .sort((a, b) => b.row - a.row)
+      .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: sale.kiosk }));
   }
 
-  /** Sales of this kiosk, newest first. */
-  list(): readonly SaleView[] {
-    return this.open()
-      .filter(({ kiosk }) => kiosk === this.kiosk)
-      .slice(0, SALES_MAX);
-  }
-
-  /** Sales of all other kiosks, newest first. */
-  elsewhere(): readonly SaleView[] {
-    return this.open()
-      .filter(({ kiosk }) => kiosk !== this.kiosk)
-      .slice(0, SALES_MAX);
-  }
-
-  private open(): readonly SaleView[] {
-    const open: SaleView[] = [];
-    for (const id of this.candidates) {
-      const sale = this.service.sale(id);
-      if (sale !== null && sale.status === 'live' && isUnprinted(sale)) open.push(sale);
-      // Confirmations, undone sales and cancelled events are final.
-      else this.candidates.delete(id);
+  /** Also removes the rows that it passes over. A sale that no longer needs printing will never need it again. */
+  private findNewest(rows: number[]) {
+    const found = [];
+    while (rows.length > 0 && found.length < LISTED_MAX) {
+      const sale = this.engine.tickets.sales.at(rows.pop()!);
+      if (needsPrinting(sale)) found.push(sale);
     }
-    // An unreported sale has the slot of its reserve, but is newer than the log.
-    const slotOf = ({ slot, unreported }: SaleView) => (unreported ? this.applied + 1 : slot);
-    return open.sort((a, b) => slotOf(b) - slotOf(a) || b.at - a.at);
+    rows.push(...found.map(({ row }) => row).reverse());
+    return found;
   }
 
-  private async read(): Promise<void> {
-    if (this.reading) return;
-    this.reading = true;
-    try {
-      for (let range = this.nextRange(); range !== null; range = this.nextRange()) await this.readRange(range);
-    } catch (error) {
-      this.log(`can't look up unprinted sales: ${(error as Error).message}`);
-    } finally {
-      this.reading = false;
+  private catchUp(): void {
+    const { tickets } = this.engine;
+    const { sales } = tickets;
+    // A snapshot from another kiosk replaces the whole state.
+    if (tickets !== this.indexed) {
+      this.indexed = tickets;
+      this.rows.clear();
+      this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
+    }
+    for (; this.nextRow < sales.count; this.nextRow += 1) {
+      const kiosk = sales.kioskIfUnprinted(this.nextRow);
+      if (kiosk === null) continue;
+      if (!this.rows.has(kiosk)) this.rows.set(kiosk, []);
+      this.rows.get(kiosk)!.push(this.nextRow);
     }
   }
-
-  private nextRange(): { readonly from: Slot; readonly to: Slot } | null {
-    if (this.low === 0 && this.applied > 0) {
-      this.low = this.applied + 1;
-      this.high = this.applied;
-    }
-    if (this.applied > this.high) return { from: this.high + 1, to: Math.min(this.applied, this.high + PAGE_SLOTS) };
-    const more = this.slotsLeft > 0 && this.commandsLeft > 0;
-    return more && this.low > this.firstSlot ? { from: Math.max(this.firstSlot, this.low - PAGE_SLOTS), to: this.low - 1 } : null;
-  }
-
-  private async readRange({ from, to }: { readonly from: Slot; readonly to: Slot }): Promise<void> {
-    const page = await this.service.log(from, to - from + 1);
-    this.firstSlot = page.firstSlot;
-    const back = to < this.low;
-    for (const entry of page.entries) this.take(entry);
-    if (back) {
-      this.low = from;
-      this.slotsLeft -= to - from + 1;
-      this.commandsLeft -= page.entries.reduce((sum, { commands }) => sum + commands.length, 0);
-    } else this.high = to;
-    this.onChange();
-  }
-
-  private take({ commands }: LogEntryView): void {
-    for (const { op, result } of commands) {
-      for (const { sale } of result.sales ?? []) this.candidates.add(sale);
-      if (op !== 'buy' || !result.ok || result.sale === undefined) continue;
-      this.candidates.add(result.sale);
-    }
-    if (this.candidates.size <= 2 * SALES_MAX) return;
-    const kept = [...this.list(), ...this.elsewhere()];
-    this.candidates.clear();
-    for (const { sale } of kept) this.candidates.add(sale);
-  }
-}
-
-/** Whether a valid ticket was never claimed for printing, or nobody knows what became of it. */
-function isUnprinted({ items }: SaleView): boolean {
-  return items.some(
-    ({ cancelled, printed, confirmed, states }) =>
-      cancelled !== true && states.some((state, place) => state !== 'void' && (printed[place] === 0 || !confirmed[place])),
-  );
 }

@@ -1,60 +1,51 @@
 import { EventEmitter } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
 import type { KioskView } from '../../shared/service';
-import { STARTING_VIEW_MS, VIEW_MS } from './timing';
+import { FOLLOW_UP_VIEW_MS, VIEW_MS } from './timing';
 
-/**
- * Sends new views to the screens: at once after a pause, then at most every `VIEW_MS`, and only if something changed. While the
- * kiosk starts, every `STARTING_VIEW_MS`, and at once when it has started.
- */
+/** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
 export class ViewFeed {
   private readonly changes = new EventEmitter<{ change: [KioskView] }>();
-  private pending: NodeJS.Timeout | null = null;
-  private lookedAt = 0;
-  private shownAt = Number.NEGATIVE_INFINITY;
-  private shown = '';
-  private shownStarting = false;
-  private later: NodeJS.Timeout | null = null;
+  private timer: NodeJS.Timeout | undefined;
+  /** The time from the next change to its view. */
+  private delayMs = 0;
+  private published: unknown = null;
   private version = 0;
 
-  constructor(private readonly look: () => Omit<KioskView, 'version'>) {
-    this.changes.setMaxListeners(0);
-  }
+  constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
 
+  /** The current view, which may be newer than the published one of the same version. */
   get view(): KioskView {
-    return { version: this.version, ...this.look() };
+    return { version: this.version, ...this.build() };
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Calls the listener with each view that differs from the one before. Returns a function that unsubscribes. */
   subscribe(listener: (view: KioskView) => void): () => void {
     this.changes.on('change', listener);
     return () => this.changes.off('change', listener);
   }
 
-  /** The view may have changed. */
+  /** Reports that the view may have changed. */
   changed(): void {
-    if (this.pending !== null || this.changes.listenerCount('change') === 0) return;
-    const waitMs = Math.max(0, this.lookedAt + VIEW_MS - performance.now());
-    this.pending = setTimeout(() => this.show(), waitMs);
+    if (this.timer === undefined && this.changes.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }
 
-  private show(): void {
-    this.pending = null;
-    this.lookedAt = performance.now();
-    const view = this.look();
-    const starting = view.connection === 'starting';
-    const waitMs = starting && this.shownStarting ? this.shownAt + STARTING_VIEW_MS - this.lookedAt : 0;
-    if (waitMs > 0) {
-      this.later ??= setTimeout(() => {
-        this.later = null;
-        this.changed();
-      }, waitMs);
-      return;
+  /** Reports a change that the clerk is waiting for. It is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
+  changedUrgently(): void {
+    if (this.delayMs > 0) {
+      clearTimeout(this.timer);
+      this.timer = undefined;
+      this.delayMs = 0;
     }
-    const text = JSON.stringify(view);
-    if (text === this.shown) return;
-    this.shown = text;
-    this.shownAt = this.lookedAt;
-    this.shownStarting = starting;
+    this.changed();
+  }
+
+  private publish(): void {
+    this.timer = undefined;
+    this.delayMs = this.delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_MS;
+    const view = this.build();
+    if (isDeepStrictEqual(view, this.published)) return;
+    this.published = structuredClone(view);
     this.version += 1;
     this.changes.emit('change', { version: this.version, ...view });
   }

@@ -7,4 +7,5 @@ export { unknownEvent } from './refusals';
 export { contentsOf, EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleScan';
+export { needsPrinting, saleId } from './sales';
 export { Tickets } from './tickets';

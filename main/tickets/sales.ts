@@ -241,6 +241,16 @@ export class Sales {
     return factsOf(this.rows, row);
   }
 
+  /** Returns the kiosk that made the sale in this row; null if each of its tickets was printed or given back. */
+  kioskIfUnprinted(row: number): KioskId | null {
+    const reader = new RowReader(this.rows.read(row));
+    const kiosk = reader.skip(ROW.kiosk).u8();
+    const idBytes = reader.skip(ROW.id - reader.offset).u8();
+    const clerkBytes = reader.skip(idBytes).u16();
+    for (let left = reader.skip(clerkBytes).u16(); left > 0; left -= 1) if ((reader.u8() & (CONFIRMED | RETURNED)) === 0) return kiosk;
+    return null;
+  }
+
   /** Number of the oldest row that is kept. */
   get first(): number {
     return this.rows.first;
@@ -349,6 +359,12 @@ type Items = Pick<NewSale, 'items'>;
 /** The tickets that were not given back, by their indexes in the sale. */
 export function placesLeft({ returned }: Sale): number[] {
   return returned.flatMap((gone, place) => (gone ? [] : [place]));
+}
+
+/** Whether a valid ticket of the sale is not known to be printed. Tickets for a cancelled event don't count. */
+export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
+  const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.cancelled));
+  return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
 }
 
 /** Only these tickets of a sale, by their indexes in it. */

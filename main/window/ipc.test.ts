@@ -37,5 +37,18 @@ it('pushes only what the page could also ask for', async () => {
   server.serve(async (name) => (name === 'view' ? { ok: true, value: 'the view' } : { ok: false, error: said('locked') }));
   await server.publish('printQueue');
   await server.publish('view');
-  expect(send.mock.calls).toEqual([[UPDATE_CHANNEL, 'view', 'the view']]);
+  expect(send.mock.calls).toEqual([[UPDATE_CHANNEL, 'view', { result: 'the view' }]]);
+});
+
+it('pushes only what has changed, and everything after the page has asked again', async () => {
+  const { server, send, call } = connect();
+  const view = { events: [{ left: 9 }, { left: 5 }] };
+  server.serve(async () => ({ ok: true, value: view }));
+  await server.publish('view');
+  view.events[1]!.left = 4;
+  await server.publish('view');
+  expect(send).toHaveBeenLastCalledWith(UPDATE_CHANNEL, 'view', { patch: [{ op: 'replace', path: '/events/1/left', value: 4 }] });
+  await call('view');
+  await server.publish('view');
+  expect(send).toHaveBeenLastCalledWith(UPDATE_CHANNEL, 'view', { result: view });
 });

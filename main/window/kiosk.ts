@@ -228,7 +228,7 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
     kiosk,
     exportFolder: path.join(kiosk.dataFolder, 'exports'),
     queue: prints,
-    openSales: new OpenSales(kiosk.service, prints, () => void ipc.publish('openSales'), log),
+    openSales: new OpenSales(kiosk, prints, () => void ipc.publish('openSales')),
     printPage: hidden,
     pages: () => pageParts(printing),
     mode,

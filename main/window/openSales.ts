@@ -1,8 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { OpenSalesView } from '../../shared/ipc';
-import { asksClerk, type ElsewhereSale, isOnItsWay } from '../../shared/printing';
-import type { KioskService, KioskView, SaleView } from '../../shared/service';
+import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '../../shared/printing';
+import type { KioskView, SaleRef } from '../../shared/service';
+import type { RunningKiosk } from '../kiosk';
+import { LISTED_MAX } from '../kiosk/unprintedSales';
 import type { PrintQueue } from '../printing';
-import { UnprintedSales } from './unprintedSales';
+import { holds } from '../printing/ticketNames';
 
 /** The list is updated at most this often. */
 const REFRESH_MS = 100;
@@ -11,26 +14,20 @@ const ELSEWHERE_MS = 30_000;
 
 /** The sales whose tickets a clerk still has to print at this kiosk. */
 export class OpenSales {
-  private readonly unprinted: UnprintedSales;
   private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
-  private text = '';
-  private timer: NodeJS.Timeout | null = null;
-  private wake: NodeJS.Timeout | null = null;
-  /** Since when each unprinted sale of another kiosk is known, by the monotonic clock. */
-  private readonly since = new Map<string, number>();
+  private timer: NodeJS.Timeout | undefined;
+  private wake: NodeJS.Timeout | undefined;
+  /** When each unprinted sale of another kiosk will be offered here, by the monotonic clock. */
+  private offerAt = new Map<string, number>();
 
-  /** @param tell called with each new list */
   constructor(
-    private readonly service: KioskService,
+    private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
     private readonly queue: Pick<PrintQueue, 'view' | 'subscribe'>,
-    private readonly tell: (open: OpenSalesView) => void,
-    log: (line: string) => void,
+    private readonly onChange: () => void,
   ) {
-    const soon = () => this.refreshSoon();
-    this.unprinted = new UnprintedSales(service, service.view().kiosk.id, soon, log);
-    service.subscribe(soon);
-    queue.subscribe(soon);
-    this.refresh();
+    kiosk.service.subscribe(() => this.refreshSoon());
+    queue.subscribe(() => this.refreshSoon());
+    this.refreshSoon();
   }
 
   view(): OpenSalesView {
@@ -42,60 +39,51 @@ export class OpenSales {
   }
 
   private refresh(): void {
-    this.timer = null;
-    const view = this.service.view();
-    this.unprinted.follow(view.applied, view.reserve?.unreported);
-    const elsewhere = this.elsewhere(view);
-    if (this.wake !== null) clearTimeout(this.wake);
-    const waitMs = this.elsewhereInMs();
-    this.wake = waitMs === null ? null : setTimeout(() => this.refresh(), waitMs);
-    const sales = new Map([...this.unfinished(), ...this.unprinted.list()].map((sale) => [sale.sale, sale]));
-    // Sales that are being cancelled or printed are not offered for printing.
-    const unprinted = [...sales.values()].filter((sale) => !isBeingCancelled(view, sale.requestId) && !this.isLeaving(sale));
-    const list = { unprinted, elsewhere };
-    const text = JSON.stringify(list);
-    if (text === this.text) return;
-    this.text = text;
-    this.current = { version: this.current.version + 1, ...list };
-    this.tell(this.current);
+    this.timer = undefined;
+    const view = this.kiosk.service.view();
+    const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
+    const logged = this.kiosk.unprinted.list().filter(({ sale }) => !jobs.some((job) => job.sale === sale) || this.isOpen(sale, jobs));
+    // The index knows nothing of prints that failed here, or of sales that only the ledger has.
+    const local = [...jobs.filter(asksClerk).map(({ sale }) => sale), ...(view.reserve?.unreported.toReversed() ?? [])]
+      .filter((id) => this.isOpen(id, jobs))
+      .map((id) => this.kiosk.service.sale(id)!)
+      .map(({ sale, requestId, kiosk }) => ({ sale, requestId, kiosk }));
+    const own = new Map([...local, ...logged.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]));
+    const next = {
+      version: this.current.version,
+      unprinted: [...own.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
+      elsewhere: this.findElsewhere(logged, view),
+    };
+    if (isDeepStrictEqual(next, this.current)) return;
+    this.current = { ...next, version: next.version + 1 };
+    this.onChange();
   }
 
-  /** Sales of any kiosk whose printing began here and did not finish, as far as this kiosk knows. */
-  private unfinished(): readonly SaleView[] {
-    const names = this.queue.view().jobs.filter((job) => job.kind === 'tickets' && asksClerk(job));
-    return [...new Set(names.map(({ sale }) => sale))].flatMap((id) => {
-      const sale = this.service.sale(id);
-      return sale?.status === 'live' ? [sale] : [];
-    });
-  }
-
-  /** Whether all its unprinted tickets are being printed here, or were printed and will be confirmed. */
-  private isLeaving({ sale, items }: SaleView): boolean {
-    const jobs = this.queue.view().jobs.filter((job) => job.sale === sale && (isOnItsWay(job) || job.state === 'done'));
-    const there = new Set(jobs.flatMap(({ tickets }) => tickets.map(({ event, number }) => `${event} ${number}`)));
-    if (this.queue.view().jobs.some((job) => job.sale === sale && job.kind === 'tickets' && asksClerk(job))) return false;
-    return items.every((item) =>
-      item.tickets.every((number, place) => item.confirmed[place] || item.states[place] === 'void' || there.has(`${item.event} ${number}`)),
+  /** Whether a print of this sale waits for the clerk's decision, or a valid ticket of it is neither printed nor being printed here. */
+  private isOpen(id: string, allJobs: readonly PrintJobView[]): boolean {
+    const sale = this.kiosk.service.sale(id);
+    if (sale?.status !== 'live') return false;
+    const jobs = allJobs.filter((job) => job.sale === id);
+    if (jobs.some(asksClerk)) return true;
+    const queued = jobs.filter((job) => isOnItsWay(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
+    return sale.items.some(
+      ({ event, cancelled, tickets, confirmed, states }) =>
+        !cancelled && tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !holds(queued, { event, number })),
     );
   }
 
-  /** Unprinted sales of other kiosks: at once if the kiosk is away, else after some time. */
-  private elsewhere(view: KioskView): readonly ElsewhereSale[] {
+  /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `ELSEWHERE_MS`. */
+  private findElsewhere(unprinted: readonly SaleRef[], view: KioskView): readonly ElsewhereSale[] {
     const now = performance.now();
-    const sales = this.unprinted.elsewhere();
-    const names = new Set(sales.map(({ sale }) => sale));
-    for (const id of this.since.keys()) if (!names.has(id)) this.since.delete(id);
-    for (const id of names) if (!this.since.has(id)) this.since.set(id, now);
-    return sales.flatMap((sale) => {
-      const away = view.kiosks.find(({ id }) => id === sale.kiosk)?.linked !== true;
-      return (away || now - this.since.get(sale.sale)! >= ELSEWHERE_MS) && !this.isLeaving(sale) ? [{ sale, away }] : [];
-    });
-  }
-
-  private elsewhereInMs(): number | null {
-    const now = performance.now();
-    const waits = [...this.since.values()].map((at) => at + ELSEWHERE_MS - now).filter((ms) => ms > 0);
-    return waits.length === 0 ? null : Math.min(...waits);
+    const sales = unprinted.filter(({ kiosk }) => kiosk !== view.kiosk.id);
+    this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + ELSEWHERE_MS]));
+    const upcoming = [...this.offerAt.values()].filter((at) => at > now);
+    clearTimeout(this.wake);
+    if (upcoming.length > 0) this.wake = setTimeout(() => this.refreshSoon(), Math.min(...upcoming) - now);
+    return sales
+      .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
+      .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)
+      .slice(0, LISTED_MAX);
   }
 }
 

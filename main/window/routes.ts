@@ -220,6 +220,11 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
     printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),
     openSales: route(PRINT_ACCESS, nothing, () => openSales.view()),
+    /** The open sales in full. The page asks for them only while it lists them. */
+    openSaleDetails: route(PRINT_ACCESS, nothing, () => {
+      const { unprinted, elsewhere } = openSales.view();
+      return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
+    }),
 
     /** In the demo, opens the window of another kiosk: scripts/start.mjs reads this line. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {

@@ -1,10 +1,14 @@
 import { notifyManager, type Query, QueryClient, queryOptions, replaceEqualDeep, useMutation, useQuery } from '@tanstack/react-query';
+import { applyPatch, type Operation } from 'fast-json-patch';
 import type { WindowMode } from '../../shared/ipc';
 import type { KioskView } from '../../shared/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /** The shortest time between two fetches of a query. A busy site changes far more often. */
 const REFETCH_MS = 250;
+/** After a slow fetch, a query pauses this many times as long, up to the maximum. So an open screen leaves the main process to the sales. */
+const PAUSE_FACTOR = 10;
+const PAUSE_MAX_MS = 3_000;
 
 /**
  * The page's only cache. A query follows the log unless its `staleTime` is 'static', and is dropped when no screen uses it. The main
@@ -71,27 +75,38 @@ export function sessionKey({ desk: { state, clerk } }: KioskView): string {
 /** Connects the cache with the main process. Call it once, before the first query. */
 export function followKiosk(): void {
   const position = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
-  window.kiosk.onUpdate((route, result) => {
+  /** The result of each route's last update. The cache can't be patched directly, because responses change it too. */
+  const pushed = new Map<string, object>();
+  window.kiosk.onUpdate((route, update) => {
+    const base = pushed.get(route);
+    const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;
+    // This patch was meant for the page before a reload.
+    if (result === undefined) return;
+    pushed.set(route, result);
     const before = cached('view');
     queryClient.setQueryData([route], result);
     const after = cached('view');
     if (before && after && sessionKey(before) !== sessionKey(after))
       queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
-    // A kiosk that is offline records its prints in the ledger, which only the print queue reveals.
-    if (route === 'printQueue' || position(before) !== position(after))
+    // Prints of an offline kiosk and the list of open sales also change while the log stands still.
+    if (route === 'printQueue' || route === 'openSales' || position(before) !== position(after))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });
 }
 
 const due = new Set<Query>();
+const pausesMs = new WeakMap<Query, number>();
 
 /** Fetches a query again after the fetch in flight, which may have missed the change. Cancelling that one would starve slow queries. */
 async function refetch(query: Query): Promise<void> {
   if (query.isStatic() || due.has(query)) return;
   due.add(query);
-  const waitMs = query.state.dataUpdatedAt + REFETCH_MS - Date.now();
-  if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, Math.min(waitMs, REFETCH_MS)));
   await query.promise?.catch(() => undefined);
+  const pauseMs = Math.max(REFETCH_MS, pausesMs.get(query) ?? 0);
+  const waitMs = query.state.dataUpdatedAt + pauseMs - Date.now();
+  if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, Math.min(waitMs, pauseMs)));
   due.delete(query);
+  const began = performance.now();
   await queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
+  pausesMs.set(query, Math.min(PAUSE_MAX_MS, PAUSE_FACTOR * (performance.now() - began)));
 }

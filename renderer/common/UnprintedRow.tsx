@@ -1,11 +1,12 @@
 import { Printer } from 'lucide-react';
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView } from '../../shared/service';
+import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { logTime, money } from './format';
 import { saleText, soldText } from './orderText';
 
 interface UnprintedRowProps {
-  readonly sale: SaleView;
+  readonly id: string;
   readonly view: KioskView;
   /** Its kiosk can't be reached. */
   readonly away?: boolean;
@@ -13,7 +14,9 @@ interface UnprintedRowProps {
 }
 
 /** A sale whose tickets are not printed yet. */
-export function UnprintedRow({ sale, view, away = false, onPrint }: UnprintedRowProps) {
+export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
+  const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
+  if (sale === undefined) return null;
   const tickets = sale.items.flatMap((item) => item.tickets);
   const claimed = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   return (

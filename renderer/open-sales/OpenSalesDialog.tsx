@@ -32,7 +32,7 @@ interface OpenSalesDialogProps {
 /** All messages, and the delayed actions and unprinted sales of this kiosk, with buttons to finish them. */
 export function OpenSalesDialog({ open, view, onPrint, onClose, children }: OpenSalesDialogProps) {
   const { actions, unprinted, elsewhere } = open ?? NOTHING;
-  const away = elsewhere.filter((other) => other.away).map(({ sale }) => sale);
+  const away = elsewhere.filter((other) => other.away);
   const close = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     close.current?.focus();
@@ -58,14 +58,14 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
         )}
         {unprinted.length > 0 && <h3>{messages.open.unprintedTitle}</h3>}
         <ul>
-          {unprinted.map((sale) => (
-            <UnprintedRow key={sale.sale} sale={sale} view={view} onPrint={onPrint} />
+          {unprinted.map(({ sale }) => (
+            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
         {away.length > 0 && <h3>{messages.open.elsewhereTitle}</h3>}
         <ul>
-          {away.map((sale) => (
-            <UnprintedRow key={sale.sale} sale={sale} view={view} onPrint={onPrint} />
+          {away.map(({ sale }) => (
+            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
       </section>

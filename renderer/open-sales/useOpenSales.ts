@@ -2,13 +2,13 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ActionView } from '../../shared/actions';
 import type { ElsewhereSale } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
+import type { SaleRef } from '../../shared/service';
 import { routeQuery } from '../api/queries';
 import { useUnwatchedActions } from '../api/useAction';
 
 export interface OpenSales {
   readonly actions: readonly ActionView[];
-  readonly unprinted: readonly SaleView[];
+  readonly unprinted: readonly SaleRef[];
   readonly elsewhere: readonly ElsewhereSale[];
 }
 
@@ -24,7 +24,7 @@ export function useOpenSales(mayPrint: boolean, printing: string | null): OpenSa
     unprinted: unprinted.filter(
       ({ sale, requestId }) => sale !== printing && !actions.some(({ command }) => command.requestId === requestId),
     ),
-    elsewhere: elsewhere.filter(({ sale }) => sale.sale !== printing),
+    elsewhere: elsewhere.filter(({ sale }) => sale !== printing),
   };
 }
 

@@ -1,7 +1,7 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { asksClerk, type ElsewhereSale, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/printing';
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView, SaleRef } from '../../shared/service';
 import { useCall } from '../api/queries';
 import { FaultLine } from '../common/Fault';
 import { Segmented } from '../common/Segmented';
@@ -12,7 +12,7 @@ import { PrintJobRow, printerName } from './PrintJobRow';
 interface PrintingScreenProps {
   readonly view: KioskView;
   readonly queue: PrintQueueView;
-  readonly unprinted: readonly SaleView[];
+  readonly unprinted: readonly SaleRef[];
   readonly elsewhere: readonly ElsewhereSale[];
   readonly onPrint: (sale: string) => void;
 }
@@ -34,15 +34,15 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
       {underWay.length > 0 && <Part title={messages.print.underWay}>{rows(underWay)}</Part>}
       {left.length > 0 && (
         <Part title={messages.open.unprintedTitle}>
-          {left.map((sale) => (
-            <UnprintedRow key={sale.sale} sale={sale} view={view} onPrint={onPrint} />
+          {left.map(({ sale }) => (
+            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </Part>
       )}
       {elsewhere.length > 0 && (
         <Part title={messages.print.elsewhere}>
           {elsewhere.map(({ sale, away }) => (
-            <UnprintedRow key={sale.sale} sale={sale} view={view} away={away} onPrint={onPrint} />
+            <UnprintedRow key={sale} id={sale} view={view} away={away} onPrint={onPrint} />
           ))}
         </Part>
       )}

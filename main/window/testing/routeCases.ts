@@ -52,6 +52,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printChoice: { roles: PRINT, good: { printer: 'front', paper: 'a4' } },
   printQueue: { roles: PRINT, good: undefined },
   openSales: { roles: PRINT, good: undefined },
+  openSaleDetails: { roles: PRINT, good: undefined },
   startKiosk: { roles: 'kiosks', good: 4 },
 };
 
