@@ -5,7 +5,6 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { findEndpoint } from '../main/client/address';
 import { Connection } from '../main/client/connection';
-import { START_OPTIONS } from '../main/kiosk/runtime';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
 import type { Answer } from '../shared/answers';
 
@@ -84,7 +83,6 @@ export class BenchSite {
       command!,
       [
         ...first,
-        ...START_OPTIONS,
         ...(this.options.watchStalls ? [`--import=data:text/javascript,${encodeURIComponent(STALLS)}`] : []),
         program,
         String(kiosk),

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { programNode } from './setup/dependencies.mjs';
 import { findChromium, hasDisplay, isDebianRoot } from './setup/libraries.mjs';
 import { ROOT } from './setup/paths.mjs';
 import { giveUp, say } from './setup/report.mjs';
@@ -30,7 +29,7 @@ tests fail, and none of them is random, they run again. A test that passes then 
 /** Runs a program with the same Node as the kiosks, and passes on its output. Resolves with its exit status. */
 function run(args, env = process.env) {
   return new Promise((resolve) => {
-    const child = spawn(programNode(), args, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
+    const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
     child.on('close', (code) => resolve(code ?? 1));
   });
 }

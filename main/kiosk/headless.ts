@@ -2,12 +2,10 @@ import { readKioskArguments } from './arguments';
 import { endLog, failStop, keepLog, limitShutdown, log } from './failStop';
 import { startKiosk } from './index';
 import { LogFile } from './logFile';
-import { tuneRuntime } from './runtime';
 
 /** A kiosk without a window: `npm run kiosk -- <kiosk_id> --headless`. */
 
 failStop();
-tuneRuntime();
 
 async function main(): Promise<void> {
   const args = readKioskArguments(process.argv.slice(2));

@@ -4,7 +4,6 @@ import path from 'node:path';
 import { run } from './command.mjs';
 import { ROOT } from './paths.mjs';
 import { step } from './report.mjs';
-import { runtimeVersion } from './runtime.mjs';
 
 const SOURCES = [
   'main',
@@ -22,11 +21,11 @@ const STAMP = path.join(OUT, '.sources');
 const PARTS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
 
 /**
- * Name, size and time of every source file. Also the runtime, because the compiled code only works with one. Times are whole
- * milliseconds and names have slashes, so that Node under Wine accepts what was built on Linux.
+ * Name, size and time of every source file. Times are whole milliseconds and names have slashes, so that Node under Wine accepts what
+ * was built on Linux.
  */
 function fingerprint() {
-  const hash = createHash('sha256').update(`runtime ${runtimeVersion()}\n`);
+  const hash = createHash('sha256');
   const visit = (file) => {
     const found = statSync(file, { bigint: true });
     if (found.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));

@@ -17,13 +17,6 @@ import { skipAllBecause } from '../../shared/testing/skip';
 const execute = promisify(execFile);
 const modules = path.resolve(import.meta.dirname, '../../node_modules');
 const RELEASE = `electron-v2.0.0-linux-${process.arch}.zip`;
-/** The machine's own Node, as in a fresh clone. The tests' own Node comes with node_modules. */
-const machineNode =
-  (process.env.PATH ?? '')
-    .split(path.delimiter)
-    .map((folder) => path.join(folder, 'node'))
-    .find((file) => existsSync(file) && !file.includes('node_modules')) ?? process.execPath;
-
 const FAILURE = 'electron-2.0.0-download-failed';
 
 skipAllBecause(process.platform === 'linux' && process.arch === 'x64' ? null : 'tested where there is a fallback: on Linux x64');
@@ -86,15 +79,15 @@ function mirror(): string {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
-function start(node: string, stallMs: number) {
+function start(stallMs: number) {
   const script = `import('./scripts/setup/runtime.mjs').then(({ installRuntime }) => installRuntime(${stallMs}))`;
   const env = { ...process.env, npm_config_electron_mirror: mirror(), XDG_CACHE_HOME: path.join(root, 'cache') };
-  return spawn(node, ['-e', script], { cwd: root, env, stdio: ['ignore', 'inherit', 'pipe'] });
+  return spawn(process.execPath, ['-e', script], { cwd: root, env, stdio: ['ignore', 'inherit', 'pipe'] });
 }
 
 /** @returns the output of the set-up */
-async function setUp(node: string, stallMs = 30_000): Promise<string> {
-  const child = start(node, stallMs);
+async function setUp(stallMs = 30_000): Promise<string> {
+  const child = start(stallMs);
   let said = '';
   child.stderr.on('data', (data) => {
     said += data;
@@ -103,7 +96,7 @@ async function setUp(node: string, stallMs = 30_000): Promise<string> {
   return said;
 }
 
-describe.each([...new Set([process.execPath, machineNode])])('the official runtime, by %s', (node) => {
+describe('the official runtime', () => {
   it('is installed a day after a failure, and after a kill', async () => {
     await writeFile(cached(FAILURE), `no network\n${mirror()}\n`);
     await utimes(cached(FAILURE), 0, 0);
@@ -111,19 +104,19 @@ describe.each([...new Set([process.execPath, machineNode])])('the official runti
       // More than the buffers hold, so the set-up has begun to read.
       response.writeHead(200, { 'content-length': 1e9 }).write(Buffer.alloc(16e6), () => child.kill('SIGKILL'));
     };
-    const child = start(node, 30_000);
+    const child = start(30_000);
     expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
     expect(await runtime()).toBe('1.0.0');
 
     await makeRuntime(path.join(root, 'new'), '2.0.0');
     await publish(path.join(root, 'new'));
-    await setUp(node);
+    await setUp();
     expect(await runtime()).toBe('2.0.0');
     expect(existsSync(cached(FAILURE))).toBe(false);
 
     // The state after a kill between the two renames. The runtime is taken from the cache again.
     await rename(at('dist'), at('dist.old'));
-    await setUp(node);
+    await setUp();
     expect(await runtime()).toBe('2.0.0');
     expect(asked).toEqual(Array(2).fill(`/v2.0.0/${RELEASE}`));
   });
@@ -145,7 +138,7 @@ describe.each([...new Set([process.execPath, machineNode])])('the official runti
     ['half a file', (_, response) => response.writeHead(200).write('half'), 'nothing arrived from 127.0.0.1:', 300],
   ])('is aborted after %s, and the old runtime stays', async (_, listener, reason, stallMs) => {
     answer = listener;
-    expect(await setUp(node, stallMs)).toContain(reason);
+    expect(await setUp(stallMs)).toContain(reason);
     expect(await runtime()).toBe('1.0.0');
     expect(await readFile(cached(FAILURE), 'utf8')).toContain(reason);
   });
