@@ -87,14 +87,6 @@ it('the README and the page for clerks say that this is not a certified cash reg
 describe('a window does not load at its start', () => {
   const out = path.join(root, 'out');
 
-  it('the table of all file types, or transports other than WebSocket', async () => {
-    const chunks = path.join(out, 'main', 'chunks');
-    const files = (await readdir(chunks)).filter((name) => name.endsWith('.js'));
-    const texts = await Promise.all(files.map((name) => readFile(path.join(chunks, name), 'utf8')));
-    expect(texts.filter((text) => text.includes('perMessageDeflate')).length).toBeGreaterThan(0);
-    expect(texts.filter((text) => text.includes('application/vnd.') || text.includes('x-node-xmlhttprequest'))).toEqual([]);
-  });
-
   it('the schemas of commands', async () => {
     const renderer = path.join(out, 'renderer');
     const html = await readFile(path.join(renderer, 'index.html'), 'utf8');

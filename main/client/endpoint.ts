@@ -6,7 +6,6 @@ import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUES
 import type { KioskService } from '../../shared/service';
 import { describeIssue } from '../../shared/site';
 import { endpointAddress } from './address';
-import { isPlainBuy } from './hotRequests';
 import { LineReader } from './lines';
 
 /** Only the owner can use the socket, from the moment it exists. */
@@ -147,7 +146,6 @@ function readRequest(line: string): ReadRequest {
   } catch {
     return { ok: false, seq: 0, answer: badRequest('this line is not JSON') };
   }
-  if (isPlainBuy(value)) return { ok: true, value };
   const parsed = endpointRequestSchema.safeParse(value);
   if (parsed.success) return { ok: true, value: parsed.data };
   const { seq, request } = fields(value);

@@ -1,6 +1,5 @@
 import type { CommandResult } from '../../shared/answers';
 import type { RequestId } from '../../shared/commands/fields';
-import { InTransit } from '../../shared/inTransit';
 import type { Reserve } from '../../shared/reserves';
 import type { Command } from '../../shared/values';
 import type { Millis } from '../paxos';
@@ -23,7 +22,7 @@ interface Recall {
 /** Tries this kiosk's commands again after the result `lent`, until the log has a final answer. */
 export class Recalls {
   /** Unanswered commands that may get that result, and whether they have left this kiosk. */
-  private readonly asked = new InTransit<RequestId, { readonly command: Recalling; departed: boolean }>();
+  private readonly asked = new Map<RequestId, { readonly command: Recalling; departed: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that did not come back within PATIENCE_MS. The next customers do not wait that long again. */
   private readonly stuck = new Set<string>();

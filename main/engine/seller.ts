@@ -1,6 +1,5 @@
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
-import { InTransit } from '../../shared/inTransit';
 import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/reserves';
 import { say } from '../../shared/said';
 import type { Command } from '../../shared/values';
@@ -17,7 +16,7 @@ const ELECTION_MS = 2_000;
 /** Sells and prints from this kiosk's reserve while no leader is reached. A kiosk that is wrong about being cut off does no harm. */
 export class Seller {
   /** Buys that a client waits for. */
-  private readonly buys = new InTransit<RequestId, BuyCommand>();
+  private readonly buys = new Map<RequestId, BuyCommand>();
   /** Commands that the replica has not seen, because they concern the ledger. */
   private waiting: Command[] = [];
   /** When a leader was last reached, or this run began. */

@@ -3,7 +3,6 @@ import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/commands/fields';
-import { InTransit } from '../../shared/inTransit';
 import type { Command } from '../../shared/values';
 import { NO_MAJORITY_MS } from './timing';
 
@@ -55,11 +54,11 @@ export interface OpenRequestPorts {
  */
 export class OpenRequests {
   /** By request id. */
-  private readonly byId = new InTransit<RequestId, readonly OpenRequest[]>();
+  private readonly byId = new Map<RequestId, readonly OpenRequest[]>();
   /** Requests that wait for a chosen change to be in force. */
   private readonly awaiting = new Set<OpenRequest>();
   /** Commands that have left this kiosk without an answer: their outcome is unknown. */
-  private readonly departed = new InTransit<RequestId, Command>();
+  private readonly departed = new Map<RequestId, Command>();
 
   constructor(private readonly ports: OpenRequestPorts) {}
 

@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { InTransit } from '../../shared/inTransit';
 import { CONFIRM_MS, NO_MAJORITY_MS } from './timing';
 
 export interface ReadPorts {
@@ -18,7 +17,7 @@ interface Waiting {
 
 /** Confirmed reads of this kiosk's clients, and the age of its data if a read can't be confirmed. */
 export class Reads {
-  private readonly waiting = new InTransit<string, Waiting>();
+  private readonly waiting = new Map<string, Waiting>();
   private readonly name = `r-${randomBytes(6).toString('hex')}`;
   private counter = 0;
   private currentAt: number;

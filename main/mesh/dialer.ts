@@ -5,7 +5,6 @@ import { certificateName } from '../../shared/site';
 import { admit, commonName, serialOf } from './admission';
 import type { Names } from './names';
 import type { LinkPorts, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';
-import * as parser from './parser';
 import { certificateFault, isCertificateFault, isOutOfDate, isTooLarge, quote, tooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
@@ -133,7 +132,6 @@ export class Dialer {
     let certificate: PeerCertificate | null = null;
     const settings: Partial<ManagerOptions & SocketOptions> & TlsOptions = {
       transports: ['websocket'],
-      parser,
       forceNew: true,
       autoConnect: false,
       reconnection: false,

@@ -7,7 +7,6 @@ import { englishOf, type Said, said } from '../../shared/said';
 import { admit } from './admission';
 import { Gate } from './gate';
 import type { LinkPorts, MeshOptions, TlsFiles } from './options';
-import * as parser from './parser';
 import { certificateFault, isTooLarge, tooLarge } from './refusals';
 import {
   CHOSEN_EVENT,
@@ -69,7 +68,6 @@ export class Listener {
       transports: ['websocket'],
       allowUpgrades: false,
       serveClient: false,
-      parser,
       pingInterval: PING_INTERVAL_MS,
       pingTimeout: PING_TIMEOUT_MS,
       maxHttpBufferSize: MESSAGE_BYTES_MAX,

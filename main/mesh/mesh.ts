@@ -4,7 +4,6 @@ import { type Hello, logStatusSchema, type Message, messageSchema } from '../../
 import type { Said } from '../../shared/said';
 import { describeIssue } from '../../shared/site';
 import { Dialer } from './dialer';
-import { readMessage } from './hotMessages';
 import { Listener } from './listener';
 import { Names } from './names';
 import type { LinkPorts, LinkRefusal, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';
@@ -207,7 +206,7 @@ export class Mesh {
   private receive(kiosk: KioskId, wire: Wire, value: unknown): void {
     const link = this.links.get(kiosk);
     if (this.closed || link?.wire !== wire) return;
-    const parsed = readMessage(value);
+    const parsed = messageSchema.safeParse(value);
     if (parsed.success) {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
       return;

@@ -1,5 +1,4 @@
 import { compareBallots } from '../../shared/ballot';
-import type { InTransit } from '../../shared/inTransit';
 import type { DurableState, LogId } from './durable';
 import type { Lsn, Millis, ReplicaConfig } from './inputs';
 import type { Log } from './log';
@@ -29,7 +28,7 @@ export class Core {
   /** The journal says that everything up to here is chosen and held. */
   chosenHeld: Slot;
   /** Unanswered commands of this kiosk's clients that have left the kiosk; kept over a restart. */
-  readonly pending: InTransit<RequestId, Command>;
+  readonly pending: Map<RequestId, Command>;
   /** Sales that this kiosk proposed as leader and never answered, because it lost its majority first. */
   readonly unanswered: Set<RequestId>;
   readonly peers: PeerMemory;

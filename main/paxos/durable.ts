@@ -1,5 +1,4 @@
 import { compareBallots } from '../../shared/ballot';
-import { InTransit } from '../../shared/inTransit';
 import type { Identity } from './inputs';
 import { Log, type LogStart } from './log';
 import { type VoterKey, voterKey } from './quorum';
@@ -19,7 +18,7 @@ export interface DurableState {
   /** The journal says that everything up to here is chosen and held. */
   chosenHeld: Slot;
   /** Commands of this kiosk's clients whose outcome is unknown. */
-  readonly pending: InTransit<RequestId, Command>;
+  readonly pending: Map<RequestId, Command>;
   readonly peers: Map<VoterKey, Remembered>;
   followed: LogId | null;
 }
@@ -41,7 +40,7 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
     signed: null,
     log: new Log(start),
     chosenHeld: start?.slot ?? 0,
-    pending: new InTransit(),
+    pending: new Map(),
     peers: new Map(),
     followed: null,
   };

@@ -1,6 +1,5 @@
 import { compareBallots, sameBallot } from '../../shared/ballot';
 import { ALPHA } from '../../shared/constants';
-import { InTransit } from '../../shared/inTransit';
 import { invariant } from '../../shared/invariant';
 import { commandsOf, NO_OP } from '../../shared/values';
 import type { Configuration } from './configurations';
@@ -56,7 +55,7 @@ export class Leadership {
   private readonly promises = new Map<VoterKey, Promised>();
   /** Values that earlier ballots may have chosen. They are proposed again. */
   private readonly adopted = new Map<Slot, { ballot: Ballot; value: Value }>();
-  private readonly inFlight = new InTransit<Slot, InFlight>();
+  private readonly inFlight = new Map<Slot, InFlight>();
   private nextSlot: Slot;
   private prepareAt: Millis;
   /** Slot of the newest configuration whose members were asked for promises. */

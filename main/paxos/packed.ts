@@ -1,6 +1,5 @@
 import { sameBallot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { valueText } from '../../shared/valueText';
 import type { Ballot, Slot, Value } from './types';
 
 /** Size of the buffers that entries share. A longer text gets a buffer of its own. */
@@ -67,7 +66,7 @@ export class PackedEntries {
 
   /** Adds the entry of the next slot. */
   add(ballot: Ballot, value: Value): void {
-    const text = valueText(value);
+    const text = JSON.stringify(value);
     if (!this.pieces.at(-1)?.add(ballot, text)) {
       const piece = new Piece(this.newest + 1, new Uint8Array(Math.max(encoder.encode(text).length, PIECE_BYTES)));
       piece.add(ballot, text);

@@ -1,4 +1,3 @@
-import { InTransit } from '../../shared/inTransit';
 import { commandsOf } from '../../shared/values';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
@@ -26,11 +25,11 @@ interface Waiting {
  * and forwards those of others. Lost and duplicate messages do no harm, since each request id takes effect once.
  */
 export class Routing {
-  private readonly commands = new InTransit<RequestId, Waiting>();
+  private readonly commands = new Map<RequestId, Waiting>();
   /** Commands that were not sent yet. */
   private fresh: Waiting[] = [];
   private reviewedAt: Millis = Number.NEGATIVE_INFINITY;
-  private readonly reads = new InTransit<RequestId, Pick<Waiting, 'sentAt' | 'retryMs'>>();
+  private readonly reads = new Map<RequestId, Pick<Waiting, 'sentAt' | 'retryMs'>>();
   private readonly relayed = new Map<RequestId, KioskId>();
   /** The last recipient. A new one gets everything at once. */
   private target: KioskId | null = null;

@@ -1,5 +1,3 @@
-import { InTransit } from '../../shared/inTransit';
-import { batchOf } from '../../shared/valueText';
 import { planChange, type WaitingChanges } from './changes';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -25,7 +23,7 @@ interface WaitingRead {
  * confirmed the ballot.
  */
 export class WorkQueue implements WorkSource, WaitingChanges {
-  private readonly commands = new InTransit<RequestId, Command>();
+  private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
   /** When `recent` is full, it becomes `older`. Deleting single entries of one large map gets slower and slower. */
   private recent = new Map<RequestId, Try>();
@@ -83,18 +81,15 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     const change = this.leadership?.proposes('version') === true ? null : this.nextChange();
     if (change !== null && 'kind' in change) return change;
     const commands: Command[] = [...(change ?? [])];
-    const texts = commands.map((command) => JSON.stringify(command));
     let bytes = 0;
     for (const [id, command] of this.commands) {
-      const text = JSON.stringify(command);
-      bytes += text.length;
+      bytes += JSON.stringify(command).length;
       if (commands.length > 0 && (commands.length >= BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)) break;
       this.commands.delete(id);
       commands.push(command);
-      texts.push(text);
     }
     const now = this.election.time.now;
-    return commands.length > 0 || this.isDue(now) ? batchOf(now, commands, texts) : null;
+    return commands.length > 0 || this.isDue(now) ? { kind: 'batch', at: now, commands } : null;
   }
 
   read(id: RequestId, from: KioskId): void {

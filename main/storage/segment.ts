@@ -4,7 +4,6 @@ import Datastore from 'nedb-promises';
 import { invariant } from '../../shared/invariant';
 import type { JournalRecord } from '../../shared/journal';
 import { said } from '../../shared/said';
-import { valueText } from '../../shared/valueText';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE } from './files';
 import { asciiJson, decodeLine, encodeLine, lineBytes, linesOf } from './line';
@@ -89,7 +88,7 @@ export class Segment {
   private async write(documents: readonly JournalDocument[]): Promise<void> {
     try {
       const lines = linesOf(
-        documents.map((document) => asciiJson(textOf(document))),
+        documents.map((document) => asciiJson(JSON.stringify(document))),
         true,
       );
       await this.writeTo(this.handle, lines, this.bytes);
@@ -131,12 +130,4 @@ async function load(file: string): Promise<number> {
   } as Parameters<typeof Datastore.create>[0]);
   await store.load();
   return store.count({});
-}
-
-/** The same as JSON.stringify, but it reuses the text of the value. */
-function textOf(document: JournalDocument): string {
-  const { _id, r: record } = document;
-  if (record?.t !== 'accept') return JSON.stringify(document);
-  const { t, slot, ballot, value, chosen } = record;
-  return `{"_id":${_id},"r":{"t":"${t}","slot":${slot},"ballot":${JSON.stringify(ballot)},"value":${valueText(value)},"chosen":${chosen}}}`;
 }
