@@ -3,8 +3,13 @@ import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
 import { type MembershipEntry, membershipOf } from '../../shared/snapshot';
 import { Configurations } from './configurations';
-import { type HeldEntry, PackedEntries } from './packed';
 import type { Ballot, Entry, Slot, Value } from './types';
+
+/** An accepted or chosen value, with its ballot. */
+interface HeldEntry {
+  readonly ballot: Ballot;
+  readonly value: Value;
+}
 
 /** A log that begins with a snapshot: everything up to `slot` is chosen and applied, and not held here. */
 export interface LogStart {
@@ -18,9 +23,8 @@ export interface LogStart {
  */
 export class Log {
   readonly configurations = new Configurations();
-  /** The slots above `dropped`; undefined where nothing is held, or where the entry is packed. */
+  /** The slots above `dropped`; undefined where nothing is held. */
   private entries: (HeldEntry | undefined)[] = [];
-  private readonly packed = new PackedEntries(0);
   /** Slots that were chosen before one below them. */
   private readonly chosenBeyond = new Set<Slot>();
   private dropped: Slot = 0;
@@ -48,7 +52,7 @@ export class Log {
 
   get(slot: Slot): HeldEntry | undefined {
     if (slot <= this.dropped) return undefined;
-    return this.entries[slot - this.dropped - 1] ?? (slot <= this.packed.last ? this.packed.get(slot) : undefined);
+    return this.entries[slot - this.dropped - 1];
   }
 
   isChosen(slot: Slot): boolean {
@@ -82,16 +86,6 @@ export class Log {
     } while (this.chosenBeyond.size > 0 && this.chosenBeyond.delete(this.prefix + 1));
   }
 
-  /** Packs the entries up to a slot, after they were given to the application. From then on `get` returns copies. */
-  packTo(slot: Slot): void {
-    invariant(slot <= this.prefix, `slot ${slot} is packed and not yet chosen`);
-    for (let next = this.packed.last + 1; next <= slot; next += 1) {
-      const { ballot, value } = this.get(next)!;
-      this.packed.add(ballot, value);
-      this.entries[next - this.dropped - 1] = undefined;
-    }
-  }
-
   /** Drops entries up to a slot. A snapshot at or above it must be durable. */
   dropTo(slot: Slot): void {
     invariant(slot <= this.prefix, `slot ${slot} is dropped and not yet chosen`);
@@ -112,7 +106,6 @@ export class Log {
   private drop(slot: Slot): void {
     // Copies only what is kept: a kiosk that is far behind may hold an entry after millions of empty slots.
     this.entries = this.entries.slice(slot - this.dropped);
-    this.packed.dropTo(slot);
     this.dropped = slot;
   }
 

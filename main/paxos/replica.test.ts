@@ -132,7 +132,7 @@ describe('a replica', () => {
     expect(site.replicas.get(1)!.view(site.now).waiting).toBeNull();
   });
 
-  it('packs applied entries: a page of the log has equal copies of them', () => {
+  it('serves applied entries in a page of the log', () => {
     const site = new Site([1, 2, 3]);
     site.run(500);
     site.step(1, { type: 'propose', command: buy('r1') });
@@ -142,7 +142,6 @@ describe('a replica', () => {
       const [page] = replica.take().messages.flatMap(({ message }) => (message.t === 'log-page' ? [message] : []));
       const applied = site.applied.get(kiosk)!;
       expect(page!.entries.map(({ value }) => value)).toEqual(applied);
-      for (const { slot, value } of page!.entries) expect(value).not.toBe(applied[slot - 1]);
     }
   });
 

@@ -98,7 +98,6 @@ export class Replica {
         if (cancelled !== null) this.routing.applied(cancelled);
       }
     }
-    this.core.log.packTo(this.takenTo);
     return this.core.out.take(committed);
   }
 
