@@ -61,8 +61,6 @@ function unique<T>(items: readonly T[], key: (item: T) => string | number, what:
 }
 
 function isTimeZone(name: string): boolean {
-  // Runs at each start: the list takes a tenth of the time of a first DateTimeFormat, but lacks aliases.
-  if (Intl.supportedValuesOf('timeZone').includes(name)) return true;
   try {
     new Intl.DateTimeFormat('en', { timeZone: name });
     return true;
@@ -136,8 +134,7 @@ export function parseSite(text: string): SiteResult {
   } catch (error) {
     return { ok: false, message: `not valid JSON: ${(error as Error).message}` };
   }
-  // It runs once, so compiling the schema would not pay off.
-  const parsed = siteSchema.safeParse(json, { jitless: true });
+  const parsed = siteSchema.safeParse(json);
   if (parsed.success) return { ok: true, site: parsed.data };
   return { ok: false, message: parsed.error.issues.map(describeIssue).join('; ') };
 }

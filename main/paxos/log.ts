@@ -83,7 +83,7 @@ export class Log {
       this.prefix += 1;
       const membership = membershipOf(this.prefix, this.get(this.prefix)!.value, this.configurations.newest);
       if (membership !== null) this.configurations.learn(membership);
-    } while (this.chosenBeyond.size > 0 && this.chosenBeyond.delete(this.prefix + 1));
+    } while (this.chosenBeyond.delete(this.prefix + 1));
   }
 
   /** Drops entries up to a slot. A snapshot at or above it must be durable. */
@@ -120,5 +120,5 @@ export class Log {
 
 /** Compares contents; the order of keys does not matter. */
 export function sameValue(a: Value, b: Value): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b) || canonicalJson(a) === canonicalJson(b);
+  return a === b || canonicalJson(a) === canonicalJson(b);
 }

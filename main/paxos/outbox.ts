@@ -2,18 +2,6 @@ import type { Said } from '../../shared/said';
 import type { Envelope, Lsn, Millis, Ready, WriteRequest } from './inputs';
 import type { JournalRecord, KioskId, Message, RequestId, Slot, Snapshot } from './types';
 
-/** Shared, because `take` runs once more after every input to see that nothing is left. */
-const NOTHING: Ready = {
-  writes: [],
-  messages: [],
-  committed: [],
-  reads: [],
-  departed: [],
-  install: null,
-  amnesia: null,
-  contradicted: null,
-};
-
 /** Collects what the engine has to do until it takes it. */
 export class Outbox {
   private writes: WriteRequest[] = [];
@@ -107,14 +95,7 @@ export class Outbox {
     this.contradiction ??= reason;
   }
 
-  private get isEmpty(): boolean {
-    const { writes, messages, reads, departed, snapshot, lostVotes, contradiction } = this;
-    const nothing = writes.length + messages.length + reads.length + departed.length === 0;
-    return nothing && snapshot === null && lostVotes === null && contradiction === null;
-  }
-
   take(committed: Ready['committed']): Ready {
-    if (committed.length === 0 && this.isEmpty) return NOTHING;
     const ready: Ready = {
       writes: this.writes,
       messages: this.messages,
