@@ -73,7 +73,7 @@ async function sell(
 }
 
 /**
- * Checks that every acknowledged sale was synced at a majority first, in two ways: by the kernel's count of writes to the journals, each of which returns once it is durable, and by a
+ * Checks that every acknowledged sale was synced at a majority first, in two ways: by the kernel's count of the journals' syncs, and by a
  * simulated power cut. For that the disk is copied while 64 clients buy, and the copy must have every answered sale at two of three
  * kiosks. Needs root, strace and loop devices.
  */
@@ -107,7 +107,7 @@ async function measured(bench: BenchSite, disk: LoopDisk, folder: string) {
     '-qq',
     '-y',
     '-e',
-    'trace=pwrite64',
+    'trace=fdatasync',
     '-e',
     'status=successful',
     '-o',

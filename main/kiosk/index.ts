@@ -62,8 +62,8 @@ export interface KioskOptions {
   readonly log: (line: string) => void;
   /** Where metrics are served; null for nowhere. */
   readonly metrics: MetricsAddress | null;
-  /** The data folder is locked, so a log file may be opened in it. */
-  readonly onFolder: (folder: string) => void;
+  /** The data folder is locked, so files may be opened in it. The start waits for the result. */
+  readonly onFolder: (folder: string) => unknown;
   /** The kiosk exists and can be displayed. It has no links yet and may still fail to start. */
   readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
   /** The kiosk has been told to stop. */
@@ -114,7 +114,7 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
     // Load this code, half of the total, while the disk is busy.
     void import('../mesh');
     store = await openStore({ folder, witnesses: witnessFolder(), kiosk: id, uid: site.uid, rejoin }, log);
-    options.onFolder(folder);
+    await options.onFolder(folder);
     for (const note of store.notes) log(note);
     const kiosk = new Kiosk(options, files.value, folder, store, await readFences(folder));
     options.onMade?.(kiosk);

@@ -23,6 +23,7 @@ const SEND = 'write,writev,sendmsg';
 const FOLLOWER_CRASHES: readonly CrashPoint[] = [
   { calls: APPEND, on: 'journal', at: 'enter' },
   { calls: APPEND, on: 'journal', at: 'exit' },
+  { calls: 'fdatasync', on: 'journal', at: 'exit' },
   { calls: SEND, on: 'peers', at: 'enter' },
 ];
 const LEADER_CRASHES: readonly CrashPoint[] = [

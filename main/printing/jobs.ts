@@ -6,6 +6,7 @@ export class Jobs {
   private jobs: readonly PrintJob[];
   /** Ordered but not yet saved. */
   private coming: readonly PrintJob[] = [];
+  private last: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly records: Records,
@@ -15,6 +16,7 @@ export class Jobs {
     this.jobs = kept.map(afterRestart);
   }
 
+  /** The same array until a job changes. */
   get all(): readonly PrintJob[] {
     return this.jobs;
   }
@@ -36,12 +38,8 @@ export class Jobs {
   async add(jobs: readonly PrintJob[]): Promise<void> {
     this.coming = [...this.coming, ...jobs];
     try {
-      for (const job of jobs) await this.records.inTurn(() => this.records.save(job));
+      await this.records.add(jobs);
       this.jobs = [...this.jobs, ...jobs];
-    } catch (error) {
-      // The clerk is told that nothing will be printed. A restart must not find some of the jobs.
-      for (const job of jobs) await this.records.inTurn(() => this.records.remove(job.id)).catch(() => undefined);
-      throw error;
     } finally {
       this.coming = this.coming.filter((job) => !jobs.includes(job));
     }
@@ -50,7 +48,7 @@ export class Jobs {
 
   /** Changes a job in its current state. A job that was removed meanwhile stays removed. */
   set(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
-    return this.records.inTurn(async () => {
+    return this.inTurn(async () => {
       const known = this.get(job.id);
       if (known === undefined) return { ...job, ...change };
       const now = { ...known, ...change };
@@ -63,13 +61,19 @@ export class Jobs {
 
   async remove(job: PrintJob): Promise<void> {
     this.jobs = this.jobs.filter(({ id }) => id !== job.id);
-    await this.letGo(job);
-    this.onChange();
+    await this.letGo(job).finally(this.onChange);
   }
 
   /** Removes the job from the disk. It stays visible until the kiosk stops. */
   letGo(job: PrintJob): Promise<void> {
-    return this.records.inTurn(() => this.records.remove(job.id));
+    return this.inTurn(() => this.records.remove(job.id));
+  }
+
+  /** Runs changes one after another. */
+  private inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.last.then(change);
+    this.last = done.catch(() => undefined);
+    return done;
   }
 }
 

@@ -3,14 +3,13 @@ import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
 import type { Paper } from '../../shared/printing';
 import type { SaleView } from '../../shared/service';
-import type { PrintJob } from './records';
+import type { PrintJob, SavedQueue } from './records';
 import type { Spooler } from './spooler';
 import type { TicketName } from './ticketNames';
 
 export interface QueueParts {
   readonly kiosk: number;
-  /** Where the queue is saved. */
-  readonly folder: string;
+  readonly saved: SavedQueue;
   /** The target of "PDF to a folder". */
   readonly ticketFolder: string;
   readonly spooler: Spooler;

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -13,12 +13,15 @@ import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
 import { PrintQueue } from './queue';
+import { Records } from './records';
 import type { Spooler, Submitted } from './spooler';
 import { missingTools, PrivateCups } from './testing/cups';
+import { job as queuedJob } from './testing/job';
 
 const execute = promisify(execFile);
 const WAIT = { timeout: 30_000, interval: 30 };
 const missing = missingTools();
+const load = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
 
 /** A minimal PDF page with this text. */
 function pdfOf(words: string): Uint8Array {
@@ -130,6 +133,33 @@ class Log {
   }
 }
 
+it('a long queue looks up a few sales in each round, and all of them in turn', async () => {
+  const jobs = Array.from({ length: 500 }, (_, index) => ({ ...queuedJob(1), id: `job-${index}`, sale: `${index + 1}.1` }));
+  const rounds: string[][] = [];
+  const printers = async () => {
+    rounds.push([]);
+    queue.kick();
+    return [];
+  };
+  const queue: PrintQueue = new PrintQueue({
+    kiosk: 1,
+    saved: { records: {} as Records, jobs, choice: null },
+    ticketFolder: '',
+    spooler: { follows: false, printers: () => Promise.resolve().then(printers), submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
+    sale: (id) => {
+      rounds.at(-1)!.push(id);
+      return null;
+    },
+    isAlone: () => false,
+    isBeingCancelled: () => false,
+    execute: vi.fn(),
+    render: vi.fn(),
+    log: expect.unreachable,
+  });
+  await vi.waitFor(() => expect(new Set(rounds.flat()).size).toBe(500), WAIT).finally(() => queue.end());
+  expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
+});
+
 describe('the print queue of a kiosk that is cut off', () => {
   let folder: string;
   let log: Log;
@@ -148,7 +178,7 @@ describe('the print queue of a kiosk that is cut off', () => {
     const holder = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
     queue = new PrintQueue({
       kiosk: 1,
-      folder: path.join(folder, 'printing'),
+      saved: await load(folder),
       ticketFolder: path.join(folder, 'tickets'),
       spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
       sale: (id) => holder(id).sale,
@@ -228,10 +258,10 @@ describe('the print queue on a system that reports nothing about its jobs', () =
   let folder: string;
   let log: Log;
   let queue: PrintQueue;
-  const open = () => {
+  const open = async () => {
     queue = new PrintQueue({
       kiosk: 1,
-      folder: path.join(folder, 'printing'),
+      saved: await load(folder),
       ticketFolder: path.join(folder, 'tickets'),
       spooler,
       sale: () => log.sale,
@@ -251,7 +281,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     taken = { kind: 'taken' };
     hangs = false;
     state = 'untold';
-    open();
+    await open();
   });
   afterEach(async () => {
     await queue.end();
@@ -271,7 +301,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(jobs().map(({ reason }) => reason)).toEqual(['not_told', 'not_told']);
     expect(log.item).toMatchObject({ printed: [1, 1], confirmed: [false, false] });
     await queue.end();
-    open();
+    await open();
     await reach('unknown', 'unknown');
     await queue.answer(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, false]), WAIT);
@@ -297,7 +327,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     log = new Log(12);
     await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
     await queue.end();
-    open();
+    await open();
     expect(jobs().flatMap(({ tickets }) => tickets.map(({ number }) => number))).toEqual(log.item.tickets);
   });
 
@@ -312,7 +342,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await queue.end();
     expect([looked, sent.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
     hangs = false;
-    open();
+    await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
     await queue.answer(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
     await reach('unknown', 'unknown');
@@ -361,7 +391,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     const [{ id }] = jobs() as [PrintJobView];
     await Promise.all([queue.answer(id, 'printed'), queue.answer(id, 'printed')]);
     await queue.end();
-    open();
+    await open();
     expect(queue.view().choice.paper).toBe('ticket');
   });
 
@@ -378,7 +408,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await dropped;
     await reach('unknown');
     await queue.end();
-    open();
+    await open();
     expect(jobs().map(({ id }) => id)).not.toContain(gone);
     expect([sent, log.item.printed]).toEqual([['ticket 1 copy 0'], [1, 0]]);
   });
@@ -448,12 +478,12 @@ describe('the print queue with a real CUPS', () => {
     await rm(folder, { recursive: true });
   });
 
-  function open(
+  async function open(
     render = async (job: PrintJobView) => pdfOf(job.tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ')),
-  ): PrintQueue {
+  ): Promise<void> {
     queue = new PrintQueue({
       kiosk: 1,
-      folder: path.join(folder, 'printing'),
+      saved: await load(folder),
       ticketFolder: path.join(folder, 'tickets'),
       spooler: new CupsSpooler(),
       sale: (id) => (id === '7.1' ? log.sale : null),
@@ -463,7 +493,6 @@ describe('the print queue with a real CUPS', () => {
       render,
       log: (line) => lines.push(line),
     });
-    return queue;
   }
 
   const add = (printer: string | null = 'front', tickets?: readonly { event: string; number: number }[]) =>
@@ -475,10 +504,14 @@ describe('the print queue with a real CUPS', () => {
     for (const page of await cups.pages()) pages.push((await execute('pdftotext', [page, '-'])).stdout.trim());
     return pages.sort();
   };
-  const onDisk = async () => (await readdir(path.join(folder, 'printing'))).filter((name) => name.endsWith('.job.json'));
+  /** Loads a copy, because loading rewrites the file. */
+  const onDisk = async () => {
+    await cp(path.join(folder, 'printing'), path.join(folder, 'copy/printing'), { recursive: true });
+    return (await load(path.join(folder, 'copy'))).jobs;
+  };
 
   it('prints each ticket as its own job, claimed before and confirmed afterwards', async () => {
-    open();
+    await open();
     const ids = await add();
     expect(ids).toHaveLength(3);
     await reach('done', 'done', 'done');
@@ -493,7 +526,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('never prints a ticket twice by itself', async () => {
     await cups.mode('paper');
-    open();
+    await open();
     await add();
     await expect(add('front', [{ event: 'match', number: 2 }])).rejects.toThrow(/already being printed/);
     await cups.mode('ok');
@@ -508,7 +541,7 @@ describe('the print queue with a real CUPS', () => {
   it('out of paper: some pages wait, the others stay unclaimed and could be printed elsewhere', async () => {
     log = new Log(8);
     await cups.mode('paper');
-    open();
+    await open();
     await add();
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('out_of_paper'), WAIT);
     expect(log.item.printed.filter((claims) => claims > 0).length).toBeLessThanOrEqual(5);
@@ -520,7 +553,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('stopped: nothing is claimed until the queue runs again, and the waiting page is then printed', async () => {
     await cups.mode('stop');
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('stopped'), WAIT);
     await add('front', [{ event: 'match', number: 2 }]);
@@ -534,7 +567,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('failed or cancelled: the clerk is asked, and a page printed again is a copy', async () => {
     await cups.mode('fail');
-    open();
+    await open();
     await add('back', [{ event: 'match', number: 1 }]);
     await reach('failed');
     const [failed] = queue!.view().jobs;
@@ -554,7 +587,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('a printer that fails half-way prints the whole page once when it is back', async () => {
     await cups.mode('half');
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('stopped'), WAIT);
     expect(await printed()).toEqual([]);
@@ -566,12 +599,12 @@ describe('the print queue with a real CUPS', () => {
 
   it('if the kiosk dies while its pages are at the printer, it finds them by name and sends nothing again', async () => {
     await cups.mode('paper');
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await reach('printing');
     await queue!.end();
     await cups.mode('ok');
-    open();
+    await open();
     await reach('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
     await vi.waitFor(() => expect(log.item.confirmed[0]).toBe(true), WAIT);
@@ -580,14 +613,14 @@ describe('the print queue with a real CUPS', () => {
 
   it('if both die and the spooler has forgotten the page, only a clerk can print it again', async () => {
     await cups.mode('paper');
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await reach('printing');
     await queue!.end();
     await cups.kill();
     // As after a power cut before the spooler saved its jobs.
     await cups.forget();
-    open();
+    await open();
     // The spooler is down, so nobody knows.
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('unreachable'), WAIT);
     expect(states()).toEqual(['printing']);
@@ -606,25 +639,23 @@ describe('the print queue with a real CUPS', () => {
 
   it('if the kiosk dies before it sent a page, nothing is printed by itself, and its next print is no copy', async () => {
     let fail = (_reason: Error): void => undefined;
-    let first!: PrintQueue;
     await new Promise<void>((rendering) => {
-      first = open(
+      void open(
         () =>
           new Promise((_, reject) => {
             fail = reject;
             rendering();
           }),
-      );
-      void add('front', [{ event: 'match', number: 1 }]);
+      ).then(() => add('front', [{ event: 'match', number: 1 }]));
     });
     // A copy of the disk at this moment, as after a power cut.
     const left = path.join(folder, 'left');
     await execute('cp', ['-r', path.join(folder, 'printing'), left]);
     fail(new Error('the renderer is gone'));
-    await first.end();
+    await queue!.end();
     await rm(path.join(folder, 'printing'), { recursive: true });
     await execute('mv', [left, path.join(folder, 'printing')]);
-    open();
+    await open();
     await reach('failed');
     expect(queue!.view().jobs[0]).toMatchObject({ reason: 'restarted' });
     await queue!.choose({ printer: 'front', paper: 'ticket' });
@@ -635,7 +666,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
     log.refusals.push('no_majority', 'timeout', 'timeout');
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await reach('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
@@ -646,7 +677,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
-    open(async (job) => pdfOf(`${job.kind} copy ${job.copy}`));
+    await open(async (job) => pdfOf(`${job.kind} copy ${job.copy}`));
     const receipt = () => queue!.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
     await receipt();
     await expect(receipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
@@ -670,7 +701,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
     log.refund(1, 2, 3);
-    open();
+    await open();
     await add('front', [{ event: 'match', number: 1 }]);
     await vi.waitFor(() => expect(states()).toEqual([]), WAIT);
     expect(await printed()).toEqual([]);
@@ -678,7 +709,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
     await cups.mode('fail');
-    open();
+    await open();
     await add('back', [{ event: 'match', number: 1 }]);
     await reach('failed');
     log.claim(1);
@@ -688,7 +719,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('jobs for a missing printer wait, and can go to the folder', async () => {
-    open();
+    await open();
     await add('nowhere', [{ event: 'match', number: 1 }]);
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'nowhere')?.state).toBe('none'), WAIT);
     expect(log.item.printed).toEqual([0, 0, 0]);
@@ -706,7 +737,7 @@ describe('the print queue with a real CUPS', () => {
 
   it('a folder that can’t be written to is reported', async () => {
     await writeFile(path.join(folder, 'tickets'), 'a file');
-    open();
+    await open();
     await add(null);
     await reach('failed');
     expect(queue!.view().jobs[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
@@ -718,7 +749,7 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('waits for pages on their way when the kiosk is stopped', async () => {
-    open();
+    await open();
     await add();
     await queue!.finish(30_000);
     expect(await printed()).toHaveLength(3);

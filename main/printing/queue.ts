@@ -7,7 +7,7 @@ import { isWritten, writePdf } from './folder';
 import { Jobs } from './jobs';
 import { needsNetwork, type PrintOrder, type QueueParts } from './parts';
 import { Printers } from './printers';
-import { type PrintJob, Records } from './records';
+import type { PrintJob, Records } from './records';
 import { holds, isSettled, isVoid, type TicketName } from './ticketNames';
 
 /** How often the spooler is asked while it has jobs, and while it has none. */
@@ -17,6 +17,8 @@ const IDLE_MS = 5_000;
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 /** Printed jobs that stay visible. */
 const DONE_SHOWN = 20;
+/** How many waiting jobs a round compares with their sales. If there are more, they take turns. */
+const TIDIED_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
@@ -32,7 +34,8 @@ export class PrintQueue {
   private readonly confirmations: Confirmations;
   private choice: PrintChoice | null;
   private version = 0;
-  private shown = '';
+  private shown: { readonly jobs: readonly PrintJob[]; readonly text: string } | null = null;
+  private tidyFrom = 0;
   private timer: NodeJS.Timeout | null = null;
   private working: Promise<void> | null = null;
   private again = false;
@@ -42,8 +45,8 @@ export class PrintQueue {
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly parts: QueueParts) {
-    this.records = new Records(parts.folder, parts.log);
-    const { jobs, choice } = this.records.load();
+    const { records, jobs, choice } = parts.saved;
+    this.records = records;
     this.jobs = new Jobs(this.records, jobs, () => this.publish());
     this.printers = new Printers(parts.spooler, this.jobs);
     this.claims = new Claims(this.jobs, parts);
@@ -140,7 +143,7 @@ export class PrintQueue {
 
   /** Sets the printer of this kiosk. */
   async choose(choice: PrintChoice): Promise<void> {
-    await this.records.inTurn(() => this.records.saveChoice(choice));
+    await this.records.saveChoice(choice);
     this.choice = choice;
     this.publish();
   }
@@ -227,7 +230,11 @@ export class PrintQueue {
 
   /** Removes what no longer has to be printed or answered: refunded tickets, and those that another kiosk has printed. */
   private async tidy(): Promise<void> {
-    for (const job of this.jobs.all.filter((one) => asksClerk(one) || one.state === 'queued')) {
+    const waiting = this.jobs.all.filter((job) => asksClerk(job) || job.state === 'queued');
+    const from = this.tidyFrom < waiting.length ? this.tidyFrom : 0;
+    this.tidyFrom = from + TIDIED_PER_ROUND;
+    const next = this.printersWithQueuedJobs().flatMap((printer) => this.nextGroup(printer));
+    for (const job of new Set([...waiting.slice(from, this.tidyFrom), ...next])) {
       const sale = this.parts.sale(job.sale);
       if (sale === null || job.kind === 'receipt') continue;
       const isDone = asksClerk(job) ? isSettled : isVoid;
@@ -244,11 +251,15 @@ export class PrintQueue {
     for (const job of this.jobs.in('queued'))
       if (job.reason === null && needsNetwork(this.parts, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
     await this.leave(await this.claims.askAgain());
-    for (const printer of new Set(this.jobs.in('queued').map((job) => job.printer))) {
+    for (const printer of this.printersWithQueuedJobs()) {
       if (this.claims.waits) return;
       const group = this.nextGroup(printer);
       if (group.length > 0) await this.sendGroup(group);
     }
+  }
+
+  private printersWithQueuedJobs(): readonly (string | null)[] {
+    return [...new Set(this.jobs.in('queued').map((job) => job.printer))];
   }
 
   /** The oldest jobs of one sale that this printer can take now. */
@@ -347,9 +358,9 @@ export class PrintQueue {
 
   private publish(): void {
     const view = this.current();
-    const text = JSON.stringify(view);
-    if (text === this.shown) return;
-    this.shown = text;
+    const text = JSON.stringify([view.printers, view.choice]);
+    if (view.jobs === this.shown?.jobs && text === this.shown.text) return;
+    this.shown = { jobs: view.jobs, text };
     this.version += 1;
     for (const listener of this.listeners) listener({ version: this.version, ...view });
   }

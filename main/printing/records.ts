@@ -1,12 +1,10 @@
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import { saleIdSchema } from '../../shared/commands/fields';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/printing';
 import { ENGLISH, type SaidCode, told } from '../../shared/said';
 import { nameIdSchema } from '../../shared/site';
-import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
+import { Collection } from '../storage/collection';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */
 const saidSchema = z.object({
@@ -14,8 +12,6 @@ const saidSchema = z.object({
   values: z.array(z.unknown()),
 });
 
-const JOB_SUFFIX = '.job.json';
-const CHOICE_FILE = 'choice.json';
 /** Jobs that were ordered together differ by the number at the end of their ids. Built on first use, because it takes 8 ms. */
 const inOrder = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
@@ -51,71 +47,56 @@ const choiceSchema = z.object({ printer: z.string().nullable(), paper: z.enum(PA
 
 export type PrintJob = PrintJobView;
 
-/**
- * The jobs of the print queue on disk, one file each. Each file is written, synced and renamed, so that a power cut leaves the old one or
- * the new one. Unreadable files are left alone and logged.
- */
+/** A print queue as an earlier process has left it. The jobs are sorted oldest first. */
+export interface SavedQueue {
+  readonly records: Records;
+  readonly jobs: readonly PrintJob[];
+  readonly choice: PrintChoice | null;
+}
+
+/** The print jobs and the choice of printer on disk. A change resolves once it is durable, or rejects with a message for the clerk. */
 export class Records {
-  private last: Promise<unknown> = Promise.resolve();
+  private readonly jobs: Collection<PrintJob>;
+  private readonly choice: Collection<PrintChoice>;
 
   constructor(
     private readonly folder: string,
-    private readonly log: (line: string) => void,
-  ) {}
-
-  /** Runs changes one after another. */
-  inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.last.then(change);
-    this.last = done.catch(() => undefined);
-    return done;
+    log: (line: string) => void,
+  ) {
+    const file = path.join(folder, 'jobs.db');
+    this.jobs = new Collection<PrintJob>({ file, schema: jobSchema, oldFiles: /^(.+)\.job\.json$/, isUnsafeIfStale, log });
+    this.choice = new Collection({ file: path.join(folder, 'choice.db'), schema: choiceSchema, oldFiles: /^(choice)\.json$/, log });
   }
 
-  load(): { readonly jobs: readonly PrintJob[]; readonly choice: PrintChoice | null } {
-    const jobs: PrintJob[] = [];
-    let choice: PrintChoice | null = null;
-    try {
-      mkdirSync(this.folder, { recursive: true, mode: FOLDER_MODE });
-      for (const name of readdirSync(this.folder)) {
-        if (name.endsWith(JOB_SUFFIX)) {
-          const job = this.read(name, jobSchema);
-          if (job !== null) jobs.push(job);
-        } else if (name === CHOICE_FILE) choice = this.read(name, choiceSchema);
-      }
-    } catch (error) {
-      this.log(`the print queue in ${this.folder} can't be read: ${(error as Error).message}`);
-    }
-    return { jobs: jobs.sort((a, b) => a.at - b.at || inOrder(a.id, b.id)), choice };
+  /** What can't be read is logged and left out. */
+  async load(): Promise<SavedQueue> {
+    const [jobs, [choice = null]] = await Promise.all([this.jobs.load(), this.choice.load()]);
+    return { records: this, jobs: jobs.sort((a, b) => a.at - b.at || inOrder(a.id, b.id)), choice };
   }
 
-  /** Resolves once the job is durable. @throws Error with a message for the clerk */
+  /** Saves new jobs. If it fails, none of them is saved. */
+  add(jobs: readonly PrintJob[]): Promise<void> {
+    return this.jobs.insert(jobs.map((job) => [job.id, job])).catch(this.refuse);
+  }
+
   save(job: PrintJob): Promise<void> {
-    return this.write(`${job.id}${JOB_SUFFIX}`, job);
+    return this.jobs.set(job.id, job).catch(this.refuse);
   }
 
   saveChoice(choice: PrintChoice): Promise<void> {
-    return this.write(CHOICE_FILE, choice);
+    return this.choice.set('choice', choice).catch(this.refuse);
   }
 
-  async remove(id: string): Promise<void> {
-    await rm(path.join(this.folder, `${id}${JOB_SUFFIX}`), { force: true });
+  remove(id: string): Promise<void> {
+    return this.jobs.remove(id).catch(this.refuse);
   }
 
-  private read<T>(name: string, schema: z.ZodType<T>): T | null {
-    try {
-      return schema.parse(JSON.parse(readFileSync(path.join(this.folder, name), 'utf8')));
-    } catch {
-      this.log(`${path.join(this.folder, name)} can't be read, and is left out of the print queue`);
-      return null;
-    }
-  }
+  private readonly refuse = (error: NodeJS.ErrnoException): never => {
+    throw told('queue_unwritable', this.folder, error.code ?? String(error));
+  };
+}
 
-  private async write(name: string, value: unknown): Promise<void> {
-    try {
-      await makeFolder(this.folder, FOLDER_MODE);
-      await writeDurably(path.join(this.folder, name), JSON.stringify(value));
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      throw told('queue_unwritable', this.folder, code ?? String(error));
-    }
-  }
+/** The queue takes back the claim of such a job. If its page has been printed since, the next print would be a second original. */
+function isUnsafeIfStale(job: PrintJob): boolean {
+  return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }

@@ -212,7 +212,7 @@ export class Archive {
   }
 
   private async writeSealed(file: Sealed, entries: readonly AppliedEntry[]): Promise<void> {
-    await writeDurably(path.join(this.folder, sealedName(file)), linesOf(entries.map(payloadOf), false));
+    await writeDurably(path.join(this.folder, sealedName(file)), linesOf(entries.map(payloadOf)));
   }
 
   private async begin(first: Slot): Promise<OpenFile> {

@@ -71,7 +71,8 @@ const EXCEPTIONS = {
   'operator/sealedFile.ts': ['open'], // reads
   'storage/archive.ts': ['open', 'rename'], // appends and seals
   'storage/aside.ts': ['rename'], // moves
-  'storage/segment.ts': ['open', 'write'], // appends
+  'storage/collection.ts': ['truncate'], // undoes a failed write
+  'storage/dataFile.ts': ['open'], // syncs what NeDB writes
   'storage/witness.ts': ['open'], // overwrites a number in place
   'window/profile.ts': ['writeFileSync'], // probes the disk
 };

@@ -76,7 +76,13 @@ export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made:
 /** When each write in flight began, by the monotonic clock. */
 const writesInFlight = new Map<string, number>();
 
-/** Returns a file that `writeDurably` has been writing for at least this many milliseconds, or null. */
+/** Lets `findStalledWrite` see a write until it has ended. */
+export function watchWrite<T>(file: string, write: Promise<T>): Promise<T> {
+  writesInFlight.set(file, performance.now());
+  return write.finally(() => writesInFlight.delete(file));
+}
+
+/** Returns a file whose write has been in flight for at least this many milliseconds, or null. */
 export function findStalledWrite(ms: number): string | null {
   return [...writesInFlight].find(([, began]) => performance.now() - began >= ms)?.[0] ?? null;
 }
@@ -88,8 +94,7 @@ export function findStalledWrite(ms: number): string | null {
  * @throws the error of the system or the stream
  */
 export async function writeDurably(file: string, contents: Contents, mode = FILE_MODE): Promise<void> {
-  writesInFlight.set(file, performance.now());
-  await replaceFile(file, contents, mode).finally(() => writesInFlight.delete(file));
+  await watchWrite(file, replaceFile(file, contents, mode));
 }
 
 async function replaceFile(file: string, contents: Contents, mode: number): Promise<void> {
@@ -126,7 +131,8 @@ export async function createDurably(file: string, contents: Contents): Promise<v
   }
 }
 
-async function retryWhileBusy(action: () => Promise<void>): Promise<void> {
+/** On Windows, repeats an action for about two seconds while another program has its file open. */
+export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
   for (const ms of process.platform === 'win32' ? BUSY_WAITS_MS : []) {
     try {
       return await action();

@@ -13,15 +13,14 @@ import {
 } from '../../shared/ballot';
 import { type JournalRecord, journalRecordSchema } from '../../shared/journal';
 import { foundingSchema } from '../../shared/values';
+import { type DataFile, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
-import { cutAside, syncFile, syncFolder } from './files';
+import { cutAside, syncFolder } from './files';
 import { scan } from './line';
 
 /** Version of the journal format. A kiosk refuses a newer one. */
 export const JOURNAL_VERSION = 1;
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
-/** Left by NeDB if it is killed while it rewrites a file. The file itself is intact. */
-export const REWRITE_NAME = /^journal-\d{6}\.db~$/;
 
 /** From this many records on, compiling the schema (4 ms) pays off. */
 const CODED_AFTER = 200;
@@ -81,7 +80,7 @@ export function segmentFile(folder: string, number: number): string {
   return path.join(folder, `journal-${String(number).padStart(6, '0')}.db`);
 }
 
-/** Reads and checks the segments in order. */
+/** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */
 export class JournalReader {
   readonly records: JournalRecord[] = [];
   readonly summary = new Summary();
@@ -89,7 +88,7 @@ export class JournalReader {
   head: Head | null = null;
   promisedBefore = ZERO_BALLOT;
   lastId = 0;
-  lastSegmentRecords = 0;
+  lastSegment: DataFile | null = null;
 
   constructor(
     private readonly owner: JournalOwner,
@@ -114,15 +113,11 @@ export class JournalReader {
         `the last write was cut short by a crash: ${bytes.length - result.goodBytes} bytes cut from ${file}, copied to ${copy}`,
       );
     }
-    // Sync before the records count; meanwhile they are parsed.
-    const synced = bad ? null : syncFile(file);
-    try {
-      this.segments.push({ number, highest: 0 });
-      for (const [index, payload] of result.payloads.entries()) this.take(file, payload, index === 0);
-      this.lastSegmentRecords = result.payloads.length;
-    } finally {
-      await synced;
-    }
+    // Check the order first: NeDB's rewrite would sort the lines and drop repeated ones.
+    for (const [index, payload] of result.payloads.entries()) this.checkLine(file, payload, index === 0);
+    this.segments.push({ number, highest: 0 });
+    this.lastSegment = await openLog(file, result.payloads.length);
+    for (const { r } of (await this.lastSegment.find()).slice(1)) this.takeRecord(file, r);
   }
 
   private async dropUnused(file: string, bytes: Buffer): Promise<void> {
@@ -134,8 +129,8 @@ export class JournalReader {
     await syncFolder(this.owner.folder);
   }
 
-  private take(file: string, payload: string, first: boolean): void {
-    let document: { _id?: unknown; h?: unknown; r?: unknown };
+  private checkLine(file: string, payload: string, first: boolean): void {
+    let document: { _id?: unknown; h?: unknown };
     try {
       document = JSON.parse(payload) as typeof document;
     } catch {
@@ -143,7 +138,6 @@ export class JournalReader {
     }
     if (first) this.takeHead(file, document.h);
     if (document._id !== this.lastId + 1) throw this.damaged(file, `holds record ${String(document._id)} after record ${this.lastId}`);
-    if (!first) this.takeRecord(file, document.r);
     this.lastId += 1;
   }
 

@@ -58,6 +58,7 @@ describe('the ledger', () => {
     ['put back in place', () => writeFile(ledger(), older)],
     ['cut short', () => writeFile(ledger(), whole.subarray(0, -9))],
     ['changed', () => writeFile(ledger(), String(whole).replace('3.1', '4.1'))],
+    ['out of order', () => writeFile(ledger(), Buffer.concat([whole.subarray(older.length), older]))],
     ['deleted', () => rm(ledger())],
   ])('begins a new incarnation if it is %s', async (_, spoil) => {
     await spoil();

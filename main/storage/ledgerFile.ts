@@ -1,25 +1,33 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
+import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
 import { cutAside, FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
 import { scan } from './line';
-import { Segment, writeThrough } from './segment';
 import { filesOf } from './witness';
 
 export const LEDGER = 'ledger.db';
 const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
 
-/** Reads a ledger up to its first fault. @throws the system's error, or a StorageError for a record that it does not understand */
+/**
+ * Reads a ledger up to its first fault. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
+ * @throws the system's error, or a StorageError for a record that it does not understand
+ */
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
   const { payloads, tail, goodBytes } = scan(bytes);
-  const records = payloads.map((payload) => {
-    const parsed = ledgerRecordSchema.safeParse(JSON.parse(payload).record);
+  const documents = payloads.map((payload): Document => JSON.parse(payload));
+  const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
+  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', goodBytes, bytes };
+}
+
+function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {
+  return documents.map(({ record }) => {
+    const parsed = ledgerRecordSchema.safeParse(record);
     if (!parsed.success) throw newer(file);
     return parsed.data;
   });
-  return { records, tail, goodBytes, bytes };
 }
 
 /**
@@ -31,7 +39,7 @@ export class LedgerFile {
   /** The places where the counter may be, and the one where it is. */
   private readonly places: readonly string[];
   private counter: string | null = null;
-  private segment: Segment | null = null;
+  private data: DataFile | null = null;
   private appending: Promise<void> = Promise.resolve();
 
   constructor({ folder, witnesses }: { readonly folder: string; readonly witnesses: string }, incarnation: string) {
@@ -47,18 +55,19 @@ export class LedgerFile {
   async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
     const read = (await sizeOf(file)) === null ? null : await readLedger(file);
-    const records = read?.records ?? [];
-    const counted = await this.readCounter(records.length > 0);
-    const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records, counted, ...folder });
+    const scanned = read?.records ?? [];
+    const counted = await this.readCounter(scanned.length > 0);
+    const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scanned, counted, ...folder });
     if (fault?.loses === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (read?.tail === 'torn') await cutAside(file, read.goodBytes, read.bytes);
-    if (records.length === 0) return [];
-    this.segment = await Segment.open(file, records.length, writeThrough);
+    if (scanned.length === 0) return [];
+    this.data = await openLog(file, scanned.length);
+    const records = parseRecords(file, await this.data.find());
     if (fault !== null) {
       // This record must be durable before there is a new counter, which makes the next start trust the ledger.
       records.push({ t: 'lost' });
-      await this.segment.append([{ _id: records.length, record: records.at(-1) }]);
+      await appendToLog(this.data, [{ _id: records.length, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
     }
     await count(await this.ensureCounter(), records.length);
@@ -73,16 +82,19 @@ export class LedgerFile {
 
   async close(): Promise<void> {
     await this.appending.catch(() => undefined);
-    await this.segment?.close();
+    await this.data?.close();
   }
 
   private async write(records: readonly LedgerRecord[]): Promise<void> {
     // The counter comes first: a ledger without one is not trusted.
     const counter = await this.ensureCounter();
-    this.segment ??= await Segment.open(this.file, 0, writeThrough);
-    const first = this.segment.count + 1;
-    await this.segment.append(records.map((record, index) => ({ _id: first + index, record })));
-    await count(counter, this.segment.count);
+    this.data ??= await openLog(this.file, 0);
+    const first = this.data.lines + 1;
+    await appendToLog(
+      this.data,
+      records.map((record, index) => ({ _id: first + index, record })),
+    );
+    await count(counter, this.data.lines);
   }
 
   private async ensureCounter(): Promise<string> {

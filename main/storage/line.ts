@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 
 /**
- * One record is one line of the segment's file:
+ * One record is one line of a file:
  *
  *     length:8 remaining:8 payloadCrc:8 headerCrc:8 space payload newline
  *
@@ -48,11 +48,11 @@ export function writeLine(bytes: Buffer, at: number, payload: string, remaining:
   return end;
 }
 
-/** The lines of several payloads. @param group they are one append group; otherwise each is its own */
-export function linesOf(payloads: readonly string[], group: boolean): Buffer {
+/** The lines of several payloads, each an append group of its own. */
+export function linesOf(payloads: readonly string[]): Buffer {
   const lines = Buffer.allocUnsafe(payloads.reduce((sum, payload) => sum + lineBytes(payload), 0));
   let at = 0;
-  for (const payload of payloads) at = writeLine(lines, at, payload, group ? lines.length - at : lineBytes(payload));
+  for (const payload of payloads) at = writeLine(lines, at, payload, lineBytes(payload));
   return lines;
 }
 
@@ -61,13 +61,11 @@ function headerOf(payload: string, remaining: number): string {
   return `${fields}${hex(crc32(fields))} `;
 }
 
-/** The payload of one whole line; throws on any damage. */
-export function decodeLine(line: string): string {
+/** Returns the payload of one whole line, or null if the line is damaged. */
+export function intactPayload(line: string): string | null {
   const header = readHeader(line);
-  if (header === null) throw new Error('damaged header');
   const payload = line.slice(HEADER_BYTES);
-  if (payload.length !== header.length || hex(crc32(payload)) !== header.payloadCrc) throw new Error('damaged payload');
-  return payload;
+  return payload.length === header?.length && hex(crc32(payload)) === header.payloadCrc ? payload : null;
 }
 
 interface Header {

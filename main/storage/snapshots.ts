@@ -32,7 +32,7 @@ const manifestSchema = z.strictObject({
 type Manifest = z.infer<typeof manifestSchema>;
 
 /**
- * Snapshots on disk: a manifest, which is a NeDB file with one record, and the parts beside it. Parts that did not change since the
+ * Snapshots on disk: a manifest, which is one line with a checksum, and the parts beside it. Parts that did not change since the
  * last snapshot are not written again.
  */
 export class SnapshotFolder {
@@ -65,7 +65,7 @@ export class SnapshotFolder {
       parts.push(known ?? (await this.writePart(snapshot.slot, index, part)));
     }
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
-    await writeDurably(this.manifestFile(snapshot.slot), linesOf([JSON.stringify({ _id: 1, m: manifest })], true));
+    await writeDurably(this.manifestFile(snapshot.slot), linesOf([JSON.stringify({ _id: 1, m: manifest })]));
     for (const [index, part] of snapshot.parts.entries()) this.files.set(part.bytes, parts[index]!);
     await this.tidy(manifest);
   }

@@ -9,7 +9,7 @@ import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { StorageError, Store, type StoreOptions } from './index';
 import { scan } from './line';
 import { addressOf } from './lock';
-import { writeThrough } from './segment';
+import { spyOnSync } from './testing/sync';
 
 let root: string;
 let options: StoreOptions;
@@ -117,19 +117,14 @@ describe('the journal', () => {
     const gate = new Promise<void>((resolve) => {
       release = resolve;
     });
-    let armed = false;
-    const store = await Store.open({
-      ...options,
-      write: async (handle, bytes, at) => {
-        await writeThrough(handle, bytes, at);
-        if (armed) await gate;
-        order.push('durable');
-      },
+    const store = await Store.open(options);
+    const sync = (await spyOnSync()).mockImplementationOnce(async () => {
+      expect(await readFile(journalFile(), 'utf8')).toContain('"r1"');
+      await gate;
+      order.push('durable');
     });
-    armed = true;
-    order.length = 0;
     const append = store.append([accept(1)]).then(() => order.push('resolved'));
-    while ((await readFile(journalFile(), 'utf8')).split('\n').length < 3) await new Promise(setImmediate);
+    await expect.poll(() => sync).toHaveBeenCalledOnce();
     expect(order).toEqual([]);
     release();
     await append;
@@ -144,18 +139,10 @@ describe('the journal', () => {
   });
 
   it('stops for good at the first failed write, and says why', async () => {
-    let broken = false;
-    const store = await Store.open({
-      ...options,
-      write: async (handle, bytes, at) => {
-        if (broken) throw Object.assign(new Error('EIO: i/o error, write'), { code: 'EIO' });
-        await writeThrough(handle, bytes, at);
-      },
-    });
+    const store = await Store.open(options);
     await store.append([accept(1)]);
-    broken = true;
+    (await spyOnSync()).mockRejectedValueOnce(Object.assign(new Error('EIO: i/o error, fdatasync'), { code: 'EIO' }));
     await expect(store.append([accept(2)])).rejects.toThrow(/EIO.*check or replace/);
-    broken = false;
     await expect(store.append([accept(3)])).rejects.toBeInstanceOf(StorageError);
     expect(store.fault?.fault).toBe('io');
     await store.close();
@@ -306,6 +293,18 @@ describe('a damaged journal (S13)', () => {
     early.fill(0, 512, 1024);
     await writeFile(journalFile(), early);
     await expectRejoin(await incarnationOf(), /is damaged/);
+  });
+
+  it.each([
+    ['repeated', [0, 1, 2, 2]],
+    ['swapped', [0, 2, 1]],
+  ])('with %s lines is set aside before NeDB can tidy them up', async (_, order) => {
+    await fill([[accept(1)], [accept(2)]]);
+    const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
+    const damaged = order.map((index) => lines[index]).join('');
+    await writeFile(journalFile(), damaged);
+    await expectRejoin(await incarnationOf(), /holds record 3 after/);
+    expect(await readFile(path.join(options.folder, 'aside/1/journal-000001.db'), 'utf8')).toBe(damaged);
   });
 
   it('loses zeros after the last group', async () => {

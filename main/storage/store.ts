@@ -11,6 +11,7 @@ import { commandsOf } from '../../shared/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
 import { RETIRED, retire, retirement, setAside } from './aside';
+import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { ioError, StorageError } from './errors';
 import { FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
@@ -19,7 +20,6 @@ import {
   JOURNAL_VERSION,
   type JournalOwner,
   JournalReader,
-  REWRITE_NAME,
   refuseForeign,
   SEGMENT_NAME,
   type SegmentInfo,
@@ -29,17 +29,16 @@ import {
 } from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
-import { type JournalDocument, Segment, type Write, writeThrough } from './segment';
 import { SnapshotFolder } from './snapshots';
 import { hadSales, noteSales, Witness, type Witnessed } from './witness';
 
-/** A segment ends after this many records or bytes, whichever comes first, because NeDB loads a whole segment at the start. */
+/** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS = 5_000;
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 const MARKER = 'journal.exists';
 /** What a kiosk keeps in its data folder. */
 const CONTENTS =
-  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.json actions.json fences.json'.split(
+  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
     ' ',
   );
 const INCARNATION_BYTES = 8;
@@ -51,15 +50,13 @@ export interface StoreOptions extends JournalOwner {
   readonly rejoin?: boolean;
   /** Folder for witness files. It must not be backed up and restored together with the data folder. */
   readonly witnesses: string;
-  /** Tests replace it. */
-  readonly write?: Write;
 }
 
 interface Opened {
   readonly incarnation: Incarnation;
   readonly records: readonly JournalRecord[];
   readonly summary: Summary;
-  readonly segment: Segment;
+  readonly segment: DataFile;
   readonly segments: SegmentInfo[];
   readonly lastId: number;
   readonly notes: readonly string[];
@@ -88,7 +85,7 @@ export class Store {
   private readonly summary: Summary;
   private readonly witness: Witness;
   private readonly ledgerFile: LedgerFile;
-  private segment: Segment;
+  private segment: DataFile;
   private lastId: number;
   private snapshotSlot: Slot;
   private failed: StorageError | null = null;
@@ -135,8 +132,8 @@ export class Store {
   async append(records: readonly JournalRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
-      if (this.segment.count >= SEGMENT_RECORDS || this.segment.bytes >= SEGMENT_BYTES) await this.rotate();
-      await this.segment.append(this.documents(records));
+      if (this.segment.lines >= SEGMENT_RECORDS || this.segment.bytes >= SEGMENT_BYTES) await this.rotate();
+      await appendToLog(this.segment, this.documents(records));
       this.wrote(records);
       this.witness.note(this.lastId);
       if (!this.hasSales && records.some(handsOutNumbers)) {
@@ -201,7 +198,7 @@ export class Store {
     await this.lock.release();
   }
 
-  private documents(records: readonly JournalRecord[]): JournalDocument[] {
+  private documents(records: readonly JournalRecord[]): Document[] {
     return records.map((record) => {
       this.lastId += 1;
       return { _id: this.lastId, r: record };
@@ -267,10 +264,9 @@ export class Store {
   }
 }
 
-async function createSegment(options: StoreOptions, number: number, documents: readonly JournalDocument[]): Promise<Segment> {
-  const file = segmentFile(options.folder, number);
-  const segment = await Segment.open(file, 0, options.write ?? writeThrough);
-  await segment.append(documents);
+async function createSegment(options: StoreOptions, number: number, documents: readonly Document[]): Promise<DataFile> {
+  const segment = await openLog(segmentFile(options.folder, number), 0);
+  await appendToLog(segment, documents);
   return segment;
 }
 
@@ -318,7 +314,6 @@ async function segmentsIn(folder: string): Promise<number[]> {
 
 async function restore(options: StoreOptions, lock: Lock, notes: string[]): Promise<Store> {
   const { folder } = options;
-  for (const name of await readdir(folder)) if (REWRITE_NAME.test(name)) await rm(path.join(folder, name));
   const numbers = await segmentsIn(folder);
   const owner = await readMarker(options);
   if (numbers.length === 0 && (owner !== null || (await sizeOf(path.join(folder, LEDGER))) !== null))
@@ -355,11 +350,6 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   );
   const archive = await Archive.open(folder);
   const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
-  const segment = await Segment.open(
-    segmentFile(folder, segments.at(-1)!.number),
-    reader.lastSegmentRecords,
-    options.write ?? writeThrough,
-  );
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
   if (owner?.origin !== 'original' || !owner.hasAnchor) await mark(options, head.incarnation);
   const witness = await Witness.open(options.witnesses, folder, head.incarnation, lastId);
@@ -367,7 +357,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     incarnation: head.incarnation,
     records: [...records, ...applied],
     summary,
-    segment,
+    segment: reader.lastSegment!,
     segments,
     lastId,
     notes,

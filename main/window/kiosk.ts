@@ -8,7 +8,7 @@ import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
 import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
 import { findUnattended, type Installation, installUnattended, kioskOf, readInstallation, writeInstallation } from '../kiosk/installation';
 import { LogFile } from '../kiosk/logFile';
-import { Records } from '../printing/records';
+import { Records, type SavedQueue } from '../printing/records';
 import { dataFolder, homeFolder } from '../site/folders';
 import { type Loaded, loadSite } from '../site/load';
 import { isInstalled } from '../site/remedies';
@@ -34,8 +34,7 @@ import { isSupervised } from './supervisor';
 type Made = Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>;
 
 /** A kiosk that the window shows, although it may still be starting. */
-interface Shown {
-  readonly settings: SettingsFile;
+interface Shown extends Saved {
   readonly routes: ReturnType<typeof startRoutes>;
   readonly end: () => void;
 }
@@ -134,18 +133,20 @@ async function startNamed(args: KioskArguments, installed: Installation | null, 
   const first = opened ?? (known === null ? null : await openWindow(known.value));
   if (first === null) return;
   let { rejoin } = args;
-  const onFolder = (own: string) => {
+  let saved!: Saved;
+  const onFolder = async (own: string) => {
     // The data are set aside only once.
     rejoin = false;
     keepLog(new LogFile(own));
+    saved = await loadSaved(own, installed);
   };
   for (;;) {
     let shown = null as Shown | null;
     const onMade = (kiosk: Made) => {
-      if (first.failure === null) shown = show(kiosk, installed, first);
+      if (first.failure === null) shown = show(kiosk, installed, first, saved);
     };
     const started = await startKiosk({ ...args, rejoin, log, onFolder, onMade, onStopping: limitShutdown });
-    if (started.ok) return open(started.kiosk, installed, first, shown ?? show(started.kiosk, installed, first));
+    if (started.ok) return open(started.kiosk, installed, first, shown ?? show(started.kiosk, installed, first, saved));
     if (installed === null && started.said.code !== 'file_failed') return refuse(started.sentence);
     shown?.end();
     await tellFailure(first, started.said);
@@ -165,20 +166,33 @@ async function knownWithCare(
   return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: titleOf(id, name ?? '', site), locked } };
 }
 
-/** Shows the kiosk while it links with the others. */
-function show(kiosk: Made, installed: Installation | null, { ipc }: FirstWindow): Shown {
+/** What the window keeps in the data folder. */
+interface Saved {
+  readonly settings: SettingsFile;
+  readonly savedQueue: SavedQueue;
+}
+
+async function loadSaved(data: string, installed: Installation | null): Promise<Saved> {
   // As chosen when this machine was set up, until somebody changes it here.
   const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
-  const settings = new SettingsFile(path.join(kiosk.dataFolder, 'window.json'), log, { ...DEFAULT_SETTINGS, language, printsAtOnce });
-  const routes = startRoutes(kiosk, settings, modeOf(installed));
+  const [settings, savedQueue] = await Promise.all([
+    SettingsFile.open(data, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
+    new Records(printFolder(data), log).load(),
+  ]);
+  return { settings, savedQueue };
+}
+
+/** Shows the kiosk while it links with the others. */
+function show(kiosk: Made, installed: Installation | null, { ipc }: FirstWindow, saved: Saved): Shown {
+  const routes = startRoutes(kiosk, saved.settings, modeOf(installed));
   ipc.serve(
     createRouter(routes, () => kiosk.session.view(), log),
     Object.keys(routes),
   );
-  return { settings, routes, end: kiosk.service.subscribe(() => void ipc.publish('view')) };
+  return { ...saved, routes, end: kiosk.service.subscribe(() => void ipc.publish('view')) };
 }
 
-function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstWindow, { settings, routes }: Shown): void {
+function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstWindow, { settings, savedQueue, routes }: Shown): void {
   const { window, ipc } = first;
   const mode = modeOf(installed);
   // The kiosk outlives a start script that was killed.
@@ -210,7 +224,7 @@ function open(kiosk: RunningKiosk, installed: Installation | null, first: FirstW
   const printing = {
     kiosk,
     ticketFolder: path.join(kiosk.dataFolder, 'tickets'),
-    queueFolder: printFolder(kiosk.dataFolder),
+    savedQueue,
     pdf: createPdfPrinter(hidden),
     language,
     log,

@@ -1,6 +1,6 @@
 import type { PrintLanguage } from '../../shared/printing';
 import type { RunningKiosk } from '../kiosk';
-import { CupsSpooler, type DocumentPrinter, type PageParts, PrintQueue, renderJob, type Spooler } from '../printing';
+import { CupsSpooler, type DocumentPrinter, type PageParts, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../printing';
 import { HiddenPage } from './hiddenPage';
 import { isBeingCancelled } from './openSales';
 import { pagesHtml } from './pageHtml';
@@ -13,9 +13,9 @@ const DRAWN_MS = 100;
 
 export interface PrintingParts {
   readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'codeOf'>;
-  /** For "PDF to a folder", and for the queue's own files. */
+  /** For "PDF to a folder". */
   readonly ticketFolder: string;
-  readonly queueFolder: string;
+  readonly savedQueue: SavedQueue;
   readonly pdf: DocumentPrinter;
   readonly language: () => PrintLanguage;
   readonly log: (line: string) => void;
@@ -52,7 +52,7 @@ export function setupPrinting(parts: PrintingParts): PrintQueue {
   const { spooler, document } = systemPrinting(parts.pdf);
   const queue = new PrintQueue({
     kiosk: service.view().kiosk.id,
-    folder: parts.queueFolder,
+    saved: parts.savedQueue,
     ticketFolder: parts.ticketFolder,
     spooler,
     sale: (id) => service.sale(id),

@@ -14,16 +14,16 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe('settings of the window', () => {
   it('begin with the defaults, and are saved when changed', async () => {
-    const file = path.join(folder, 'window.json');
-    const first = new SettingsFile(file, () => undefined);
+    const file = path.join(folder, 'window.db');
+    const first = await SettingsFile.open(folder, () => undefined);
     expect(first.get()).toEqual(DEFAULT_SETTINGS);
     const chosen = { ...DEFAULT_SETTINGS, printsAtOnce: true };
-    expect(new SettingsFile(file, () => undefined, chosen).get()).toEqual(chosen);
+    expect((await SettingsFile.open(folder, () => undefined, chosen)).get()).toEqual(chosen);
     await Promise.all([
       first.set({ ...DEFAULT_SETTINGS, theme: 'dark' }),
       first.set({ language: 'de', theme: 'contrast', lockMinutes: 9, printsAtOnce: false, sound: true, gate: null }),
     ]);
-    expect(new SettingsFile(file, () => undefined).get()).toEqual({
+    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({
       language: 'de',
       theme: 'contrast',
       lockMinutes: 9,
@@ -38,17 +38,18 @@ describe('settings of the window', () => {
     const file = path.join(folder, 'window.json');
     const { sound: _, ...older } = { ...DEFAULT_SETTINGS, language: 'de' };
     await writeFile(file, JSON.stringify(older));
-    expect(new SettingsFile(file, () => undefined).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
+    expect((await SettingsFile.open(folder, () => undefined)).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
   });
 
-  it('fall back to the defaults if the file is invalid or the folder is missing', async () => {
+  it('fall back to the defaults if the file is invalid or the folder can not be written', async () => {
     const file = path.join(folder, 'window.json');
     await writeFile(file, '{"language":"fr"}');
     const said: string[] = [];
-    const settings = new SettingsFile(file, (line) => said.push(line));
+    const settings = await SettingsFile.open(folder, (line) => said.push(line));
     expect(settings.get()).toEqual(DEFAULT_SETTINGS);
-    expect(said.join()).toContain('holds no settings');
+    expect(said.join()).toContain('be read by this version');
     await rm(folder, { recursive: true });
+    await writeFile(folder, 'a file');
     await settings.set({ ...DEFAULT_SETTINGS, language: 'de' });
     expect(settings.get().language).toBe('de');
     expect(said.join()).toContain('could not write the settings');

@@ -1,20 +1,28 @@
-import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { z } from 'zod';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { type Settings, settingsSchema } from '../../shared/settings';
-import { writeDurably } from '../storage/files';
+import { Collection } from '../storage/collection';
 
-/** The window's settings in their own file. If it can't be read, the defaults count. */
+/** The window's settings in their own datastore. If it can't be read, the defaults count. */
 export class SettingsFile {
-  private current: Settings;
-  private writing: Promise<void> = Promise.resolve();
   private readonly listeners: (() => void)[] = [];
 
-  constructor(
-    private readonly file: string,
-    private readonly log: (line: string) => void,
-    private readonly defaults: Settings = DEFAULT_SETTINGS,
-  ) {
-    this.current = this.read();
+  private constructor(
+    private current: Settings,
+    private readonly save: (settings: Settings) => Promise<void>,
+  ) {}
+
+  /** Loads the settings from a data folder that this process has locked. Errors are logged. */
+  static async open(folder: string, log: (line: string) => void, defaults: Settings = DEFAULT_SETTINGS): Promise<SettingsFile> {
+    const file = path.join(folder, 'window.db');
+    // An older program knew fewer settings.
+    const schema = z.preprocess((saved) => saved && { ...defaults, ...saved }, settingsSchema);
+    const collection = new Collection({ file, schema, oldFiles: /^(window)\.json$/, log });
+    const [current = defaults] = await collection.load();
+    return new SettingsFile(current, (settings) =>
+      collection.set('window', settings).catch((error: Error) => log(`could not write the settings to ${file}: ${error.message}`)),
+    );
   }
 
   get(): Settings {
@@ -30,27 +38,6 @@ export class SettingsFile {
   set(settings: Settings): Promise<void> {
     this.current = settings;
     for (const listener of this.listeners) listener();
-    this.writing = this.writing.then(() => this.write(settings));
-    return this.writing;
-  }
-
-  private read(): Settings {
-    try {
-      // An older program knew fewer settings.
-      const parsed = settingsSchema.safeParse({ ...this.defaults, ...JSON.parse(readFileSync(this.file, 'utf8')) });
-      if (parsed.success) return parsed.data;
-      this.log(`${this.file} holds no settings of this version; using the defaults`);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') this.log(`${this.file} can't be read: ${(error as Error).message}`);
-    }
-    return this.defaults;
-  }
-
-  private async write(settings: Settings): Promise<void> {
-    try {
-      await writeDurably(this.file, JSON.stringify(settings));
-    } catch (error) {
-      this.log(`could not write the settings to ${this.file}: ${(error as Error).message}`);
-    }
+    return this.save(settings);
   }
 }

@@ -15,7 +15,7 @@ const TALK_US = 50_000;
 /** Much longer than it takes to notice the end of the call and to kill the process. */
 const HOLD_US = 20_000_000;
 /** System calls that make data durable, or rename and delete files. */
-const STEP_CALLS = ['fsync', 'pwrite64', 'rename', 'unlink'] as const;
+const STEP_CALLS = ['fsync', 'fdatasync', 'pwrite64', 'rename', 'unlink'] as const;
 /** State of a connected socket in /proc/net. */
 const CONNECTED = { peers: '01', clients: '03' } as const;
 

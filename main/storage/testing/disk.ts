@@ -77,8 +77,6 @@ interface Opened {
   readonly file: string;
   readonly node: File | Folder;
   readonly appends: boolean;
-  /** A write returns once it is durable. */
-  readonly durable: boolean;
 }
 
 /** The process ends, or the disk reports an error. */
@@ -225,18 +223,12 @@ export class Disk {
       this.name([file, node]);
     } else if (node instanceof File && (how & fs.constants.O_TRUNC) !== 0 && this.changes('empty', file)) node.set(EMPTY);
     const descriptor = FIRST_DESCRIPTOR + this.nextNumber();
-    this.open.set(descriptor, { file, node, appends: (how & fs.constants.O_APPEND) !== 0, durable: (how & fs.constants.O_DSYNC) !== 0 });
+    this.open.set(descriptor, { file, node, appends: (how & fs.constants.O_APPEND) !== 0 });
     return descriptor;
   }
 
   close(descriptor: number): void {
     this.open.delete(descriptor);
-  }
-
-  async writeThrough(descriptor: number, bytes: Buffer, position: number): Promise<number> {
-    const written = await this.call(() => this.write(descriptor, bytes, position));
-    if (this.at(descriptor).durable) await this.sync(descriptor);
-    return written;
   }
 
   /** Returns how many of the bytes were written: not all, now and then, where the file grows. */
@@ -344,8 +336,8 @@ function writeAll(descriptor: number, bytes: Buffer): void {
   for (let at = 0; at < bytes.length; ) at += disk.write(descriptor, bytes.subarray(at), null);
 }
 
-async function writeFile(file: string, data: string | Uint8Array): Promise<void> {
-  const descriptor = await disk.call(() => disk.openFile(file, 'w'));
+async function writeFile(flags: string, file: string, data: string | Uint8Array): Promise<void> {
+  const descriptor = await disk.call(() => disk.openFile(file, flags));
   await disk.call(() => writeAll(descriptor, Buffer.from(data as Uint8Array)));
   disk.close(descriptor);
 }
@@ -386,17 +378,10 @@ divert(fs, {
     ),
   createWriteStream,
   statSync: (file: string) => disk.stat(file),
-  write: (
-    descriptor: number,
-    bytes: Buffer,
-    offset: number,
-    length: number,
-    position: number,
-    done: (error: Error | null, written?: number) => void,
-  ) => void disk.writeThrough(descriptor, bytes.subarray(offset, offset + length), position).then((written) => done(null, written), done),
 });
 divert(fs.promises, {
   access: (file: string) => disk.call(() => void disk.stat(file)),
+  appendFile: writeFile.bind(null, 'a'),
   chmod: () => disk.call(() => {}),
   mkdir: (folder: string, options?: { recursive?: boolean }) => disk.call(() => disk.make(folder, options)),
   open: (file: string, flags: string | number) => disk.call(() => handleOf(disk.openFile(file, flags))),
@@ -409,7 +394,7 @@ divert(fs.promises, {
   stat: (file: string) => disk.call(() => disk.stat(file)),
   truncate: (file: string, length: number) => disk.call(() => disk.truncate(file, length)),
   unlink: (file: string) => disk.call(() => disk.remove(file)),
-  writeFile,
+  writeFile: writeFile.bind(null, 'w'),
 });
 syncBuiltinESMExports();
 

@@ -1,0 +1,18 @@
+import type { PrintJob } from '../records';
+
+/** Returns a queued job for the ticket with this number. */
+export const job = (number: number): PrintJob => ({
+  id: `qk-1-a-${number}`,
+  kind: 'tickets',
+  sale: '2.1',
+  clerk: 'ann',
+  tickets: [{ event: 'match', number, copy: null }],
+  copy: null,
+  printer: 'front',
+  paper: 'ticket',
+  state: 'queued',
+  reason: null,
+  detail: null,
+  file: null,
+  at: number,
+});

@@ -1,0 +1,98 @@
+import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { z } from 'zod';
+import { skipOnWindows } from '../../shared/testing/platform';
+import { Random } from '../simulator/random';
+import { findStalledWrite, writeDurably } from './files';
+import { Disk, MOUNT, mount } from './testing/disk';
+import { spyOnSync } from './testing/sync';
+
+// NeDB must be loaded after the simulated disk.
+const { Collection } = await import('./collection');
+const { default: Datastore } = await import('nedb-promises');
+
+let file: string;
+let logged: string[];
+const open = (at = file) => new Collection({ file: at, schema: z.string(), oldFiles: /^(.)\.json$/, log: (line) => logged.push(line) });
+beforeEach(async () => {
+  file = path.join(await mkdtemp(path.join(os.tmpdir(), 'qk-collection-')), 'values.db');
+  logged = [];
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(path.dirname(file), { recursive: true });
+});
+
+it('keeps what it acknowledged and nothing that it refused, through power cuts and disk errors at any call', async (context) => {
+  skipOnWindows(context, 'the simulated disk needs folders to be synced');
+  for (let seed = 1; seed <= 40; seed += 1) {
+    const random = new Random(seed);
+    const disk = new Disk(random);
+    mount(disk);
+    await writeDurably(`${MOUNT}/a.json`, '"a old"');
+    // Each value begins with its id.
+    let saved = ['a old'];
+    let inFlight = saved;
+    const live = async (life: number, isChecked: boolean) => {
+      const collection = open(`${MOUNT}/values.db`);
+      if (isChecked) {
+        const found = await collection.load();
+        expect([saved, inFlight], `seed ${seed}, life ${life}`).toContainEqual(found);
+        saved = found;
+        inFlight = found;
+      }
+      const trouble = random.pick(['end', 'EIO', 'ENOSPC'] as const);
+      const came = disk.plan(trouble, random.int(0, isChecked ? 12 : 20), '');
+      const work = async () => {
+        for (let turn = 0; turn < 6; turn += 1) {
+          const id = random.pick(['a', 'b', 'c']);
+          const value = random.chance(0.3) ? [] : [`${id} ${life} ${turn} ${'ë'.repeat(random.int(0, 150))}`];
+          inFlight = [...saved.filter((one) => one[0] !== id), ...value].sort();
+          const change = value[0] === undefined ? collection.remove(id) : collection.set(id, value[0]);
+          saved = await change.then(() => inFlight).catch(() => saved);
+          inFlight = saved;
+        }
+      };
+      await (trouble === 'end' ? Promise.race([came, work()]) : work());
+      await disk.restart(random.pick(['cut', 'kept']));
+    };
+    // In the first life the trouble may come during the import.
+    for (let life = 0; life < 5; life += 1) await live(life, life > 0);
+    expect(logged, `seed ${seed}`).toEqual([]);
+  }
+});
+
+it('loses only a damaged line, and keeps a copy of the file', async () => {
+  await open().insert(['one', 'two', 'three'].map((value) => [value, value]));
+  const damaged = (await readFile(file, 'utf8')).replace('"two"}', '"too"}');
+  await writeFile(file, damaged);
+  for (const collection of [open(), open()]) expect(await collection.load()).toEqual(['one', 'three']);
+  expect(logged).toEqual([expect.stringContaining('is damaged')]);
+  expect(await readFile(`${file}.damaged`, 'utf8')).toBe(damaged);
+});
+
+it('does not grow with the number of changes', async () => {
+  const collection = open();
+  for (let turn = 0; turn < 30; turn += 1) await collection.set('a', String(turn).padEnd(10_000));
+  expect((await stat(file)).size).toBeLessThan(100_000);
+  expect((await open().load()).map(Number)).toEqual([29]);
+});
+
+it('reports a write that waits for the disk', async () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(-1e9);
+  (await spyOnSync()).mockImplementationOnce(async () => {
+    now.mockReturnValue(0);
+    expect(findStalledWrite(1e9)).toBe(file);
+  });
+  await open().set('a', 'one');
+  expect([performance.now(), findStalledWrite(1e9)]).toEqual([0, null]);
+});
+
+it('waits on Windows for a program that keeps NeDB from replacing the file', async () => {
+  await open().set('a', 'one');
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  vi.spyOn(Datastore.prototype, 'load').mockRejectedValueOnce(Object.assign(new Error('busy'), { code: 'EPERM' }));
+  expect(await open().load()).toEqual(['one']);
+});

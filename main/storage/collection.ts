@@ -1,0 +1,133 @@
+import { readdir, readFile, rm, truncate } from 'node:fs/promises';
+import path from 'node:path';
+import type { z } from 'zod';
+import { DataFile } from './dataFile';
+import { FOLDER_MODE, makeFolder, sizeOf, syncFile, syncFolder, watchWrite, writeDurably } from './files';
+import { intactPayload, linesOf, scan } from './line';
+
+/** A file is loaded again, which compacts it, when it has grown to twice its size plus this much. */
+const SLACK_BYTES = 64 * 1024;
+
+export interface CollectionOptions<T> {
+  readonly file: string;
+  readonly schema: z.ZodType<T>;
+  /** Matches the JSON files in the same folder in which older versions kept one value each. Its first group is the id. */
+  readonly oldFiles: RegExp;
+  /** Reports whether a value must be dropped if a damaged line may have replaced it. */
+  readonly isUnsafeIfStale?: (value: T) => boolean;
+  readonly log: (line: string) => void;
+}
+
+/**
+ * Values by id in a `DataFile`, for data whose loss must not stop the kiosk. Calls run one after another. A change resolves once it is
+ * durable. Otherwise it rejects with the system's error and is undone, and the next change tries the disk again.
+ */
+export class Collection<T> {
+  private data: DataFile | null = null;
+  private compactAt = 0;
+  private last: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly options: CollectionOptions<T>) {}
+
+  /** Returns all values. What can't be read is logged and left out. It creates no file for an empty collection. */
+  async load(): Promise<T[]> {
+    const { file, log } = this.options;
+    try {
+      if ((await sizeOf(file)) === null && (await this.findOldFiles()).length === 0) return [];
+      const documents = await this.use((data) => data.find());
+      return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') log(`${file} can't be read: ${(error as Error).message}`);
+      return [];
+    }
+  }
+
+  /** Adds values under new ids, with one fsync. */
+  insert(entries: readonly (readonly [id: string, value: T])[]): Promise<void> {
+    return this.use((data) => data.insert(entries.map(([_id, value]) => ({ _id, value }))));
+  }
+
+  set(_id: string, value: T): Promise<void> {
+    return this.use((data) => data.update({ _id, value }));
+  }
+
+  remove(id: string): Promise<void> {
+    return this.use((data) => data.remove(id));
+  }
+
+  private use<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
+    const done = this.last.then(() => watchWrite(this.options.file, this.attempt(action)));
+    this.last = done.catch(() => undefined);
+    return done;
+  }
+
+  private async attempt<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
+    const { file } = this.options;
+    const size = await sizeOf(file);
+    const data = this.data?.bytes === size && size < this.compactAt ? this.data : await this.open();
+    const { bytes } = data;
+    try {
+      const result = await action(data);
+      this.data = data;
+      return result;
+    } catch (error) {
+      this.data = null;
+      // A restart must not find a change that was refused. Truncating works on a full disk, too.
+      await truncate(file, bytes)
+        .then(() => syncFile(file))
+        .catch(() => undefined);
+      throw error;
+    } finally {
+      await data.close();
+    }
+  }
+
+  private async open(): Promise<DataFile> {
+    const { file, oldFiles } = this.options;
+    const folder = path.dirname(file);
+    this.data = null;
+    await makeFolder(folder, FOLDER_MODE);
+    if ((await sizeOf(file)) !== null) await this.repair(await readFile(file));
+    const data = await DataFile.open(file);
+    for (const name of await this.findOldFiles()) {
+      const old = path.join(folder, name);
+      const json = readFile(old, 'utf8').then(JSON.parse);
+      const value = this.parse(old, await json.catch(() => null));
+      if (value === undefined) continue;
+      await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
+      await rm(old);
+      // If a power cut brought the old file back, it would replace later changes.
+      await syncFolder(folder);
+    }
+    this.compactAt = 2 * data.bytes + SLACK_BYTES;
+    return data;
+  }
+
+  /** Removes torn and damaged lines, which NeDB would refuse. */
+  private async repair(bytes: Buffer): Promise<void> {
+    const { file, schema, isUnsafeIfStale, log } = this.options;
+    const { tail, goodBytes } = scan(bytes);
+    if (tail === 'torn') await truncate(file, goodBytes);
+    if (tail !== 'damaged') return;
+    const payloads = bytes.toString('latin1').trimEnd().split('\n').map(intactPayload);
+    const lastDamaged = payloads.lastIndexOf(null);
+    const kept = payloads.filter((payload, index): payload is string => {
+      if (payload === null) return false;
+      const { data: value } = schema.safeParse(JSON.parse(payload).value);
+      return index > lastDamaged || value === undefined || !isUnsafeIfStale?.(value);
+    });
+    await writeDurably(`${file}.damaged`, bytes);
+    await writeDurably(file, linesOf(kept));
+    log(`${file} is damaged, so some changes are lost; it was copied to ${file}.damaged`);
+  }
+
+  private async findOldFiles(): Promise<string[]> {
+    return (await readdir(path.dirname(this.options.file))).filter((name) => this.options.oldFiles.test(name));
+  }
+
+  private parse(name: string, value: unknown): T | undefined {
+    const { success, data } = this.options.schema.safeParse(value);
+    if (!success) this.options.log(`${name} can't be read by this version, and is ignored`);
+    return data;
+  }
+}

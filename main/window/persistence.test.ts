@@ -1,0 +1,97 @@
+import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import Datastore from 'nedb-promises';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { Records } from '../printing/records';
+import { job } from '../printing/testing/job';
+import { readLedger, Store } from '../storage';
+import { spyOnSync } from '../storage/testing/sync';
+import { SettingsFile } from './settings';
+
+let root: string;
+beforeEach(async () => {
+  root = await mkdtemp(path.join(os.tmpdir(), 'qk-persistence-'));
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(root, { recursive: true });
+});
+
+async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
+  const store = await Store.open({ folder: path.join(root, 'data'), witnesses: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+  return use(store).finally(() => store.close());
+}
+const records = () => new Records(root, expect.unreachable);
+const settings = () => SettingsFile.open(root, expect.unreachable);
+
+/** How each kind of data saves the word "written", and how the next process reads it. */
+const KINDS: Record<string, { write(): Promise<void>; read(): Promise<unknown> }> = {
+  journal: {
+    write: () => withStore((store) => store.append([1, 2, 3].map((generation) => ({ t: 'follow', generation, recovery: 'written' })))),
+    read: () => withStore(async (store) => store.takeState().records),
+  },
+  ledger: {
+    write: () => withStore((store) => store.record([{ t: 'begun', uid: 'written' }])),
+    read: () => withStore(async (store) => store.takeState().ledger),
+  },
+  'print jobs': {
+    write: () => records().add([job(1), { ...job(2), clerk: 'written' }]),
+    read: async () => (await records().load()).jobs,
+  },
+  'choice of printer': {
+    write: () => records().saveChoice({ printer: 'written', paper: 'a4' }),
+    read: async () => (await records().load()).choice,
+  },
+  settings: {
+    write: async () => (await settings()).set({ ...DEFAULT_SETTINGS, gate: 'written' }),
+    read: async () => (await settings()).get(),
+  },
+};
+
+describe.each(Object.entries(KINDS))('NeDB and the %s', (_, { write, read }) => {
+  it('one call writes the data, and one fsync follows', async () => {
+    await read();
+    const writes = [vi.spyOn(Datastore.prototype, 'insert'), vi.spyOn(Datastore.prototype, 'update')];
+    const sync = await spyOnSync();
+    await write();
+    expect(writes.flatMap(({ mock }) => mock.calls.map((call) => JSON.stringify(call)))).toEqual([expect.stringContaining('written')]);
+    expect(sync).toHaveBeenCalledOnce();
+  });
+
+  it('the next process gets what NeDB finds', async () => {
+    await write();
+    const { create } = Datastore;
+    vi.spyOn(Datastore, 'create').mockImplementation((options) =>
+      create.call(Datastore, options).on('find', (_store, found: unknown[]) => {
+        Object.assign(found, JSON.parse(JSON.stringify(found).replaceAll('written', 'found')));
+      }),
+    );
+    expect(JSON.stringify(await read())).toContain('"found"');
+  });
+});
+
+it("a tool that reads a running kiosk's ledger leaves the file alone", async () => {
+  await withStore(async (store) => {
+    const file = path.join(root, 'data/ledger.db');
+    const look = async () => [(await stat(file)).ino, await readFile(file)];
+    await store.record([{ t: 'begun', uid: 'uid00000' }, { t: 'lost' }]);
+    const before = await look();
+    expect((await readLedger(file)).records).toHaveLength(2);
+    expect(await look()).toEqual(before);
+    await store.record([{ t: 'ended' }]);
+  });
+});
+
+it('the JSON files of an older version are imported once', async () => {
+  const choice = { printer: 'front', paper: 'a4' };
+  const old = { 'qk-1-a-1.job.json': job(1), 'qk-1-a-2.job.json': job(2), 'choice.json': choice, 'window.json': { language: 'de' } };
+  for (const [name, value] of Object.entries(old)) await writeFile(path.join(root, name), JSON.stringify(value));
+  expect(await records().load()).toMatchObject({ jobs: [job(1), job(2)], choice });
+  await records().remove(job(1).id);
+  await settings();
+  expect((await readdir(root)).sort()).toEqual(['choice.db', 'jobs.db', 'window.db']);
+  expect(await records().load()).toMatchObject({ jobs: [job(2)], choice });
+  expect((await settings()).get()).toEqual({ ...DEFAULT_SETTINGS, language: 'de' });
+});
