@@ -8,7 +8,7 @@ files:
   - "!out/**/*.map"
   - "!out/.sources"
   # Programs of the maintainer's, not of a kiosk.
-  - "!out/main/{nemesis,bench,load,simulate,fuzz}.js"
+  - "!out/main/{nemesis,bench,simulate,fuzz}.js"
   # All that runs is bundled, and so are the licences: out/{main,renderer}/licences.md.
   - "!node_modules/**"
   - package.json

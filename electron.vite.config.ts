@@ -28,8 +28,6 @@ export default defineConfig({
       // With what they depend on: some hundred files to find and to open are half of a kiosk's start.
       externalizeDeps: false,
       rolldownOptions: {
-        // It drives the bench's window, from the checkout.
-        external: ['@playwright/test'],
         // One bundle per program; all but `window` run under plain Node.
         input: {
           window: entry('main/window/index.ts'),
@@ -43,7 +41,6 @@ export default defineConfig({
           doctor: entry('main/operator/doctor/program.ts'),
           simulate: entry('main/simulator/index.ts'),
           bench: entry('bench/index.ts'),
-          load: entry('bench/load.ts'),
           nemesis: entry('e2e/nemesis/index.ts'),
           fuzz: entry('e2e/fuzz/index.ts'),
         },

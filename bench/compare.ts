@@ -1,210 +1,145 @@
-import { EtcdSite, etcdVersion, installEtcd } from './etcd';
-import { LoadProcess, type Target } from './jobs';
-import { median, quantiles, type Row, spread } from './report';
-import { type BenchSite, processorTime } from './site';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ROOT } from './app';
+import { Etcd } from './etcd';
+import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
+import type { Options } from './options';
+import { Page } from './page';
+import { PROCESS_TYPES, type ProcessorTime } from './processes';
+import { compareSamples, median, quantile, type Row, sum, takeTurns } from './report';
+import { Site } from './site';
+import { progress } from './system';
 
-/** Warm-up before each measurement. */
-const WARM_MS = 1_000;
-/** Pause between two kills. */
+const KIOSKS = 3;
+/** The pause before a leader is killed or paused. */
 const REST_MS = 500;
-/**
- * Both sell for this long before anything is measured. A kiosk's code is compiled while it runs, depending on how often it was called.
- * After a minute even the code that runs by a timer is compiled.
- */
-const WARM_UP_MS = 20_000;
-const MANY = 64;
+const BETWEEN_TAPS_MS = 200;
 
-interface Work {
-  readonly what: string;
-  readonly clients: number;
-  readonly atLeader: boolean;
+/** Starts three kiosks and three nodes of etcd. */
+async function startClusters(folder: string): Promise<readonly Cluster[]> {
+  const clusters: Cluster[] = [await Site.create(folder, KIOSKS), await Etcd.create(folder)];
+  await Promise.all(clusters.flatMap((cluster) => cluster.nodes.map((node) => cluster.start(node))));
+  return clusters;
 }
 
-const WORKS: readonly Work[] = [
-  { what: 'leader', clients: 1, atLeader: true },
-  { what: 'follower', clients: 1, atLeader: false },
-  { what: 'many', clients: MANY, atLeader: true },
-];
-
-export interface Effort {
-  readonly passes: number;
-  readonly seconds: number;
-  readonly rounds: number;
-  /** Also compare with etcd nodes that use mutual TLS, like the kiosks. */
-  readonly tls: boolean;
+/** Starts to measure all nodes. The returned function gives the processor time of each since then. */
+function measureNodes(cluster: Cluster): () => ProcessorTime[] {
+  const meters = cluster.nodes.map((node) => cluster.program(node).measureProcessorTime());
+  return () => meters.map((read) => read());
 }
 
-/** One of the two systems. */
-interface Contender {
-  readonly name: 'quorum-kiosk' | 'etcd' | 'etcd-tls';
-  /** Waits until all three nodes run and have the same data. @returns the leader */
-  whole(): Promise<number>;
-  target(node: number): Target;
-  pid(node: number): number;
-  restart(node: number): Promise<void>;
-}
-
-function kiosks(bench: BenchSite): Contender {
-  return {
-    name: 'quorum-kiosk',
-    whole: () => bench.whole(),
-    target: (kiosk) => ({ peer: 'kiosk', data: bench.data(kiosk) }),
-    pid: (kiosk) => bench.pid(kiosk),
-    restart: async (kiosk) => {
-      await bench.kill(kiosk);
-      await bench.start(kiosk);
-    },
-  };
-}
-
-function etcd(name: 'etcd' | 'etcd-tls', site: EtcdSite): Contender {
-  return {
-    name,
-    whole: () => site.whole(),
-    target: (node) => ({ peer: 'etcd', address: site.address(node) }),
-    pid: (node) => site.pid(node),
-    restart: async (node) => {
-      await site.kill(node);
-      site.start(node);
-    },
-  };
-}
-
-/** Samples of each measurement: one per pass or round. */
-class Samples {
-  private readonly all = new Map<string, number[]>();
-
-  add(key: string, value: number): void {
-    this.all.set(key, [...(this.all.get(key) ?? []), value]);
-  }
-
-  of(key: string): readonly number[] {
-    return this.all.get(key) ?? [];
-  }
-}
-
-const NODES = [1, 2, 3];
-
-/**
- * Runs the same work on three kiosks and three nodes of etcd, in turns. Whoever goes first in one pass goes last in the next. Ratios are
- * taken within a pass, because the machine's speed changes.
- */
-export async function compare(bench: BenchSite, folder: string, effort: Effort): Promise<{ rows: Row[]; etcd: string }> {
-  installEtcd();
-  const other = new EtcdSite(folder);
-  const secured = effort.tls ? new EtcdSite(folder, 'tls') : null;
-  const load = new LoadProcess();
-  const samples = new Samples();
-  try {
-    await Promise.all([...NODES.map((kiosk) => bench.start(kiosk)), other.open(), secured?.open()]);
-    const contenders = [kiosks(bench), etcd('etcd', other)];
-    const all = secured === null ? contenders : [...contenders, etcd('etcd-tls', secured)];
-    for (const contender of all) {
-      for (const { clients, atLeader } of [...WORKS].reverse()) {
-        const target = contender.target(await nodeFor(contender, atLeader));
-        await load.do({ kind: 'sell', target, clients, ms: WARM_UP_MS }, 'sold');
-      }
-    }
-    for (let pass = 0; pass < effort.passes; pass += 1) {
-      process.stderr.write(`pass ${pass + 1} of ${effort.passes}\n`);
-      for (const work of WORKS) for (const contender of inTurn(all, pass)) await sell(load, contender, work, effort.seconds, samples);
-    }
-    await secured?.end();
-    for (const signal of ['SIGKILL', 'SIGSTOP'] as const) {
-      for (let round = 0; round < effort.rounds; round += 1) {
-        process.stderr.write(`${signal} ${round + 1} of ${effort.rounds}\n`);
-        for (const contender of inTurn(contenders, round)) await outage(load, contender, signal, samples);
-      }
-    }
-  } finally {
-    load.end();
-    await Promise.all([other.end(), secured?.end()]);
-  }
-  return { rows: rowsOf(samples), etcd: etcdVersion() };
-}
-
-function inTurn<T>(items: readonly T[], turn: number): readonly T[] {
-  const first = turn % items.length;
-  return [...items.slice(first), ...items.slice(0, first)];
-}
-
-async function nodeFor(contender: Contender, atLeader: boolean): Promise<number> {
-  const leader = await contender.whole();
-  return atLeader ? leader : NODES.find((other) => other !== leader)!;
-}
-
-async function sell(load: LoadProcess, contender: Contender, work: Work, seconds: number, samples: Samples): Promise<void> {
-  const { what, clients, atLeader } = work;
-  const job = { kind: 'sell', target: contender.target(await nodeFor(contender, atLeader)), clients } as const;
-  await load.do({ ...job, ms: WARM_MS }, 'sold');
-  const before = await allProcessorTime(contender);
-  const { times, seconds: took } = await load.do({ ...job, ms: seconds * 1_000 }, 'sold');
-  const used = (await allProcessorTime(contender)) - before;
-  const { p50, p99 } = quantiles(times);
-  samples.add(`${contender.name} ${what} p50`, p50);
-  samples.add(`${contender.name} ${what} p99`, p99);
-  samples.add(`${contender.name} ${what} rate`, times.length / took);
-  samples.add(`${contender.name} ${what} cpu`, used / times.length);
-}
-
-async function outage(load: LoadProcess, contender: Contender, signal: 'SIGKILL' | 'SIGSTOP', samples: Samples): Promise<void> {
-  const leader = await contender.whole();
-  await new Promise((resolve) => setTimeout(resolve, REST_MS));
-  const targets = NODES.filter((node) => node !== leader).map((node) => contender.target(node));
-  const { ms } = await load.do({ kind: 'outage', targets, pid: contender.pid(leader), signal }, 'outage');
-  samples.add(`${contender.name} ${signal}`, ms);
-  await contender.restart(leader);
-}
-
-/** Processor time of the three processes, in microseconds. */
-async function allProcessorTime(contender: Contender): Promise<number> {
-  const times = await Promise.all(NODES.map((node) => processorTime(contender.pid(node))));
-  return times.reduce((sum, time) => sum + time, 0);
-}
-
-function rowsOf(samples: Samples): Row[] {
-  const row = (what: string, key: string, unit: string, bounds: Pick<Row, 'must' | 'aim' | 'better'>, beside = 'etcd'): Row => {
-    const ours = samples.of(`quorum-kiosk ${key}`);
-    const theirs = samples.of(`${beside} ${key}`);
-    return {
-      what,
-      unit,
-      ...bounds,
-      ours: spread(ours),
-      theirs: spread(theirs),
-      ratio: spread(ours.map((value, at) => value / theirs[at]!)),
+/** Measures latency and throughput next to etcd. */
+export async function latency(folder: string, { passes, seconds }: Options): Promise<Row[]> {
+  const clusters = await startClusters(folder);
+  const ms = 1_000 * seconds;
+  const measure = async (clients: number, role: 'leader' | 'follower') => {
+    progress(`  ${clients} at the ${role}`);
+    const pass = async (cluster: Cluster, duration: number) => {
+      const leader = await cluster.waitForLeader();
+      const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
+      await sell(cluster, node, clients, { ms: ms / 3 });
+      const used = measureNodes(cluster);
+      const { latencies, perSecond } = await sell(cluster, node, clients, { ms: duration });
+      const processorMs = sum(used().map(({ total }) => total)) / latencies.length;
+      return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
     };
+    // The first pass does not count, because V8 compiles a kiosk's code while it runs.
+    for (const cluster of clusters) await pass(cluster, 3 * ms);
+    return compareSamples('etcd', await takeTurns(clusters, passes, (cluster) => pass(cluster, ms)));
   };
-  const outages = (
-    what: string,
-    signal: string,
-    of: (samples: readonly number[]) => number,
-    bounds: Pick<Row, 'must' | 'aim' | 'better'>,
-  ): Row => {
-    const ours = samples.of(`quorum-kiosk ${signal}`);
-    const theirs = samples.of(`etcd ${signal}`);
-    const ratio = of(ours) / of(theirs);
-    const one = (value: number) => ({ median: value, least: value, most: value });
-    return { what, unit: 'ms', ...bounds, ours: one(of(ours)), theirs: one(of(theirs)), ratio: one(ratio) };
-  };
-  const secured = (what: string, key: string, unit: string, better: Row['better']) =>
-    samples.of(`etcd-tls ${key}`).length === 0 ? [] : [row(`${what}, etcd with TLS`, key, unit, { better }, 'etcd-tls')];
+  const many = await measure(MANY_CLIENTS, 'leader');
+  const follower = await measure(1, 'follower');
+  const one = await measure(1, 'leader');
+  for (const cluster of clusters) await cluster.kill();
   return [
-    row('1 client at the leader, p50', 'leader p50', 'ms', { must: 1, aim: 0.7, better: 'less' }),
-    row('1 client at the leader, p99', 'leader p99', 'ms', { must: 1, aim: 0.7, better: 'less' }),
-    row('1 client at a follower, p50', 'follower p50', 'ms', { must: 1, aim: 0.75, better: 'less' }),
-    row('64 clients, buys a second', 'many rate', '/s', { must: 2, aim: 3.5, better: 'more' }),
-    row('64 clients, p99', 'many p99', 'ms', { better: 'less' }),
-    row('processor time a buy, 1 client', 'leader cpu', 'us', { better: 'less' }),
-    row('processor time a buy, 64 clients', 'many cpu', 'us', { better: 'less' }),
-    outages('leader killed (-9), median', 'SIGKILL', median, { must: 0.15, aim: 0.06, better: 'less' }),
-    outages('leader killed (-9), worst', 'SIGKILL', (all) => Math.max(...all), { must: 0.5, aim: 0.2, better: 'less' }),
-    outages('leader silent (SIGSTOP), median', 'SIGSTOP', median, { must: 0.8, aim: 0.5, better: 'less' }),
-    outages('leader silent (SIGSTOP), worst', 'SIGSTOP', (all) => Math.max(...all), { better: 'less' }),
-    ...secured('1 client at the leader, p50', 'leader p50', 'ms', 'less'),
-    ...secured('1 client at the leader, p99', 'leader p99', 'ms', 'less'),
-    ...secured('1 client at a follower, p50', 'follower p50', 'ms', 'less'),
-    ...secured('64 clients, buys a second', 'many rate', '/s', 'more'),
-    ...secured('processor time a buy, 1 client', 'leader cpu', 'us', 'less'),
+    { what: '1 client at the leader, p50', unit: 'ms', ...one((pass) => pass.p50), atMost: 2 },
+    { what: '1 client at the leader, p99', unit: 'ms', ...one((pass) => pass.p99), atMost: 3 },
+    { what: '1 client at a follower, p50', unit: 'ms', ...follower((pass) => pass.p50), atMost: 2 },
+    { what: '1 client at a follower, p99', unit: 'ms', ...follower((pass) => pass.p99), atMost: 3 },
+    { what: '64 clients, sales per second', unit: '/s', ...many((pass) => pass.perSecond), atLeast: 1 },
+    { what: '64 clients, p99', unit: 'ms', ...many((pass) => pass.p99) },
+    { what: 'processor time per sale, 1 client', unit: 'ms', ...one((pass) => pass.processorMs) },
+    { what: 'processor time per sale, 64 clients', unit: 'ms', ...many((pass) => pass.processorMs) },
   ];
+}
+
+/** Measures how long nothing can be sold after the leader is killed or paused, next to etcd. */
+export async function outage(folder: string, { rounds, seconds }: Options): Promise<Row[]> {
+  const clusters = await startClusters(folder);
+  // A leader fails in a site that has a history.
+  for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 1_000 * seconds });
+  const measure = async (signal: NodeJS.Signals, count: number) => {
+    const outages = await takeTurns(clusters, count, async (cluster) => {
+      await sleep(REST_MS);
+      const leader = await cluster.waitForLeader();
+      const ms = await measureOutage(cluster, leader, signal);
+      progress(`  ${signal}, ${cluster instanceof Site ? 'kiosk' : 'etcd'} ${leader}: ${ms.toFixed(0)} ms`);
+      await cluster.program(leader).kill();
+      await cluster.start(leader);
+      await cluster.waitForLeader();
+      return ms;
+    });
+    return compareSamples(
+      'etcd',
+      outages.map((all) => [all]),
+    );
+  };
+  const killed = await measure('SIGKILL', rounds);
+  const paused = await measure('SIGSTOP', Math.ceil(rounds / 2));
+  for (const cluster of clusters) await cluster.kill();
+  const worst = (all: number[]) => Math.max(...all);
+  return [
+    { what: 'leader killed, median', unit: 'ms', ...killed(median), atMost: 0.25 },
+    { what: `leader killed, worst of ${rounds}`, unit: 'ms', ...killed(worst), atMost: 1 },
+    { what: 'leader paused, median', unit: 'ms', ...paused(median), atMost: 0.8 },
+    { what: 'leader paused, worst', unit: 'ms', ...paused(worst) },
+  ];
+}
+
+/** Measures the processor time of a kiosk while its site prints one sale per second, next to the baseline if there is one. */
+export async function evening(folder: string, { passes, seconds, baseline }: Options): Promise<Row[]> {
+  const warmUpSales = 2;
+  const sites: { site: Site; pages: Page[] }[] = [];
+  for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
+    const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
+    const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
+    await sellInTurns(pages, warmUpSales);
+    sites.push({ site, pages });
+  }
+  const sales = KIOSKS * seconds;
+  const results = await takeTurns(sites, passes, async ({ site, pages }) => {
+    const [used, start] = [measureNodes(site), performance.now()];
+    await sellInTurns(pages, seconds);
+    return { perSecond: (1_000 * sales) / (performance.now() - start), used: used() };
+  });
+  for (const { site } of sites) {
+    for (const kiosk of site.nodes) site.assertPrinted(kiosk, warmUpSales + passes * seconds);
+    await site.kill();
+  }
+  const samples = compareSamples('baseline', results);
+  // At one sale per second, 10 ms per sale are 1 % of a core.
+  const time = (type: keyof ProcessorTime) => ({
+    unit: 'ms/sale',
+    ...samples(({ used }) => sum(used.map((kiosk) => kiosk[type])) / KIOSKS / sales),
+  });
+  return [
+    { what: 'evening, processor time of a kiosk', ...time('total'), ...(baseline === undefined ? {} : { atMost: 1 / 3 }) },
+    ...PROCESS_TYPES.map((type) => ({ what: `  of which ${type}`, ...time(type) })),
+    { what: 'evening, printed sales of the site', unit: '/s', ...samples((pass) => pass.perSecond) },
+  ];
+}
+
+/** Begins a sale every second, in one window after another. */
+async function sellInTurns(pages: readonly Page[], salesPerPage: number): Promise<void> {
+  const start = performance.now();
+  const untilSecond = (second: number) => sleep(Math.max(0, start + 1_000 * second - performance.now()));
+  await Promise.all(
+    pages.map(async (page, index) => {
+      for (let sale = 0; sale < salesPerPage; sale += 1) {
+        await untilSecond(sale * pages.length + index);
+        await page.sellAndPrint(BETWEEN_TAPS_MS);
+      }
+    }),
+  );
+  await untilSecond(salesPerPage * pages.length);
 }

@@ -1,158 +1,92 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { createAuthority, createKioskCertificate } from '../main/site/authority';
 import { freePorts } from '../scripts/ports.mjs';
-import { endWithThis } from './site';
+import { EtcdClient } from './etcdClient';
+import type { Client, Cluster } from './load';
+import { Program } from './processes';
+import { install, progress, run, waitFor } from './system';
 
 const PROGRAM = '/usr/bin/etcd';
-const NODES = [1, 2, 3] as const;
 /** The faster of etcd's recommended settings, for the fastest failover on one machine. */
-const HEARTBEAT_MS = 50;
-const ELECTION_MS = 500;
-const POLL_MS = 20;
-const START_MAX_MS = 60_000;
-
-/** Installs Debian's etcd-server if it is missing and this user may do so. @throws Error with the command to run */
-export function installEtcd(): void {
-  if (existsSync(PROGRAM)) return;
-  const install = 'apt-get install -y --no-install-recommends etcd-server';
-  if (process.getuid?.() !== 0) throw new Error(`etcd is missing; install it, then try again: sudo ${install}`);
-  process.stderr.write(`etcd is missing; installed now: ${install}\n`);
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  execFileSync('apt-get', ['update', '-qq'], { env, stdio: ['ignore', 'ignore', 'inherit'] });
-  execFileSync('bash', ['-c', `${install} -qq`], { env, stdio: ['ignore', 'ignore', 'inherit'] });
-}
-
-export function etcdVersion(): string {
-  return /etcd Version: (\S+)/.exec(execFileSync(PROGRAM, ['--version'], { encoding: 'utf8' }))?.[1] ?? 'unknown';
-}
+const TIMING = ['--heartbeat-interval', '50', '--election-timeout', '500'];
+/** As long as a sale's command in the log. */
+const VALUE = 'x'.repeat(200);
 
 interface Status {
-  readonly leader: string;
-  readonly member: string;
-  readonly index: number;
+  readonly header?: { readonly member_id: string };
+  readonly leader?: string;
+  readonly raftIndex?: string;
 }
 
-const HOST = '127.0.0.1';
-const PRIVATE = { mode: 0o600 };
+/** Three nodes of etcd on this machine, with fsync and without TLS. */
+export class Etcd implements Cluster {
+  readonly nodes = [1, 2, 3];
+  private readonly programs = new Map<number, Program>();
+  private requests = 0;
 
-/**
- * Three etcd nodes on this machine, with fsync, and with their data next to the kiosks'. Their links use plain TCP or mutual TLS; clients
- * always use plain TCP.
- */
-export class EtcdSite {
-  private readonly processes = new Map<number, ChildProcess>();
-  /** Ports for clients and peers. Each start uses new ones. */
-  private ports: readonly number[] = [];
-
-  constructor(
+  private constructor(
     private readonly folder: string,
-    private readonly peers: 'plain' | 'tls' = 'plain',
+    private readonly ports: readonly number[],
   ) {}
 
-  address(node: number): string {
-    return `http://${HOST}:${this.ports[node - 1]}`;
+  /** Installs etcd if it is missing. It starts no node. */
+  static async create(folder: string): Promise<Etcd> {
+    install('etcd', 'etcd-server');
+    progress(`  ${run(PROGRAM, '--version').split('\n')[0]}`);
+    return new Etcd(folder, await freePorts(6));
   }
 
-  pid(node: number): number {
-    return this.processes.get(node)!.pid!;
+  program(node: number): Program {
+    return this.programs.get(node)!;
   }
 
-  async open(): Promise<void> {
-    this.ports = await freePorts(2 * NODES.length);
-    if (this.peers === 'tls') await this.certify();
-    for (const node of NODES) this.start(node);
-    await this.whole();
+  async start(node: number): Promise<void> {
+    const peerUrl = (other: number) => this.url(this.nodes.length + other);
+    const args = [
+      ...['--name', `n${node}`, '--data-dir', path.join(this.folder, `etcd-${node}`), '--log-level', 'error'],
+      ...['--listen-client-urls', this.url(node), '--advertise-client-urls', this.url(node)],
+      ...['--listen-peer-urls', peerUrl(node), '--initial-advertise-peer-urls', peerUrl(node)],
+      ...['--initial-cluster', this.nodes.map((other) => `n${other}=${peerUrl(other)}`).join(',')],
+    ];
+    this.programs.set(node, new Program([PROGRAM, ...args, ...TIMING], { stdio: 'ignore' }));
   }
 
-  start(node: number): void {
-    const peer = (other: number) => `${this.peers === 'tls' ? 'https' : 'http'}://${HOST}:${this.ports[NODES.length + other - 1]}`;
-    const child = spawn(
-      PROGRAM,
-      [
-        ...['--name', `n${node}`, '--data-dir', this.data(node)],
-        ...['--listen-client-urls', this.address(node), '--advertise-client-urls', this.address(node)],
-        ...['--listen-peer-urls', peer(node), '--initial-advertise-peer-urls', peer(node)],
-        ...['--initial-cluster', NODES.map((other) => `n${other}=${peer(other)}`).join(','), '--initial-cluster-state', 'new'],
-        ...['--heartbeat-interval', String(HEARTBEAT_MS), '--election-timeout', String(ELECTION_MS), '--log-level', 'error'],
-        ...(this.peers === 'tls'
-          ? [
-              ...['--peer-client-cert-auth', '--peer-trusted-ca-file', this.file('ca.crt')],
-              ...['--peer-cert-file', this.file(`${node}.crt`), '--peer-key-file', this.file(`${node}.key`)],
-            ]
-          : []),
-      ],
-      { stdio: 'ignore' },
-    );
-    this.processes.set(node, child);
-    endWithThis(child);
+  waitForLeader(): Promise<number> {
+    return waitFor('etcd to agree on a leader', async () => {
+      const states = await Promise.all(this.nodes.map((node) => this.fetchStatus(node)));
+      const first = states[0]!;
+      const agreed = states.every(
+        ({ leader, raftIndex }) => leader === first.leader && Math.abs(Number(raftIndex) - Number(first.raftIndex)) <= 2,
+      );
+      return agreed && this.nodes.find((_, index) => states[index]!.header?.member_id === first.leader);
+    });
   }
 
-  /** The leader, once all three nodes have the same data. */
-  async whole(): Promise<number> {
-    for (const deadline = performance.now() + START_MAX_MS; performance.now() < deadline; ) {
-      const answers = await Promise.all(NODES.map((node) => this.status(node)));
-      const [first] = answers;
-      const agreed = first != null && first.leader !== '0' && answers.every((answer) => answer?.leader === first.leader);
-      const indexes = answers.map((answer) => answer?.index ?? 0);
-      const leader = NODES.find((_, at) => answers[at]?.member === first?.leader);
-      if (agreed && leader !== undefined && Math.max(...indexes) - Math.min(...indexes) <= 2) return leader;
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    }
-    throw new Error('etcd did not come up');
+  async openClient(node: number): Promise<Client> {
+    const client = new EtcdClient(this.url(node));
+    // This makes the connection before anything is measured.
+    await client.put('hello', VALUE);
+    return {
+      sell: async () => {
+        this.requests += 1;
+        const key = `sale-${this.requests}`;
+        return (await client.put(key, VALUE)) ? key : null;
+      },
+      close: () => client.close(),
+    };
   }
 
-  async kill(node: number): Promise<void> {
-    const child = this.processes.get(node)!;
-    if (child.exitCode !== null || child.signalCode !== null) return;
-    const gone = once(child, 'exit');
-    child.kill('SIGKILL');
-    await gone;
+  async kill(): Promise<void> {
+    for (const program of this.programs.values()) await program.kill();
   }
 
-  async end(): Promise<void> {
-    for (const node of this.processes.keys()) await this.kill(node);
-    for (const folder of [...NODES.map((node) => this.data(node)), this.certificates]) await rm(folder, { recursive: true, force: true });
+  private url(node: number): string {
+    return `http://127.0.0.1:${this.ports[node - 1]}`;
   }
 
-  private data(node: number): string {
-    return path.join(this.folder, `etcd-${this.peers}-${node}`);
-  }
-
-  private get certificates(): string {
-    return path.join(this.folder, `etcd-${this.peers}-certificates`);
-  }
-
-  private file(name: string): string {
-    return path.join(this.certificates, name);
-  }
-
-  /** A certificate authority, and a certificate for each node. */
-  private async certify(): Promise<void> {
-    await mkdir(this.certificates);
-    const authority = await createAuthority('etcd', 'etcd');
-    await writeFile(this.file('ca.crt'), authority.cert);
-    for (const node of NODES) {
-      const { key, cert } = await createKioskCertificate(authority, node, HOST);
-      await writeFile(this.file(`${node}.crt`), cert);
-      await writeFile(this.file(`${node}.key`), key, PRIVATE);
-    }
-  }
-
-  private async status(node: number): Promise<Status | null> {
-    try {
-      const response = await fetch(`${this.address(node)}/v3/maintenance/status`, {
-        method: 'POST',
-        body: '{}',
-        signal: AbortSignal.timeout(1_000),
-      });
-      const answer = (await response.json()) as { leader?: string; raftIndex?: string; header?: { member_id?: string } };
-      return { leader: answer.leader ?? '0', member: answer.header?.member_id ?? '', index: Number(answer.raftIndex ?? 0) };
-    } catch {
-      return null;
-    }
+  /** The status is empty if the node does not respond. */
+  private fetchStatus(node: number): Promise<Status> {
+    return fetch(`${this.url(node)}/v3/maintenance/status`, { method: 'POST', body: '{}', signal: AbortSignal.timeout(1_000) })
+      .then((response) => response.json())
+      .catch(() => ({}));
   }
 }

@@ -1,42 +1,103 @@
-import { readdir, readFile } from 'node:fs/promises';
-import { treeOf } from './windowFigures';
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { sum } from './report';
+import { waitFor } from './system';
 
-const POLL_MS = 20;
-const KB_PER_MB = 1_024;
+const MS_PER_TICK = 10;
 
-/** A process and all its descendants. */
-export async function processTree(root: number): Promise<readonly number[]> {
-  const parents = new Map<number, number>();
-  for (const name of await readdir('/proc')) {
-    if (!/^\d+$/.test(name)) continue;
-    const stat = await readFile(`/proc/${name}/stat`, 'utf8').catch(() => null);
-    // The fields after the name, which may contain anything: state, parent, ...
-    if (stat !== null) parents.set(Number(name), Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]));
+/** "short-lived" stands for all processes that ended during a measurement. */
+export const PROCESS_TYPES = ['main', 'renderer', 'gpu-process', 'utility', 'other', 'short-lived'] as const;
+type ProcessType = (typeof PROCESS_TYPES)[number];
+/** Processor time in ms. */
+export type ProcessorTime = Record<ProcessType | 'total', number>;
+
+const running = new Set<Program>();
+process.on('exit', () => {
+  for (const program of running) program.killNow();
+});
+
+/** Reads a file in /proc. It is empty if the process has ended. */
+function readProc(pid: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'utf8');
+  } catch {
+    return '';
   }
-  return treeOf(root, parents);
 }
 
-/** Memory of a process and its descendants in MB. Shared pages are divided between their users if the kernel can tell. */
-export async function treeMemoryMb(root: number): Promise<number> {
-  const parts = await Promise.all((await processTree(root)).map(memoryKb));
-  return parts.reduce((sum, kb) => sum + kb, 0) / KB_PER_MB;
+/** Returns the memory of one process in MB. Shared pages are divided between their users if the kernel can tell. */
+export function memoryMb(pid: number): number {
+  const match = /^Pss:\s+(\d+)/m.exec(readProc(pid, 'smaps_rollup')) ?? /^VmRSS:\s+(\d+)/m.exec(readProc(pid, 'status'));
+  return Number(match?.[1] ?? 0) / 1_024;
 }
 
-async function memoryKb(pid: number): Promise<number> {
-  const rollup = await readFile(`/proc/${pid}/smaps_rollup`, 'utf8').catch(() => null);
-  const pss = rollup === null ? null : /^Pss:\s+(\d+) kB/m.exec(rollup);
-  if (pss !== null) return Number(pss[1]);
-  const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
-  return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? 0);
-}
+/** A program with all the processes that it starts. They share a Linux session, so they are found even after their parent has died. */
+export class Program {
+  readonly child: ChildProcess;
+  readonly pid: number;
 
-/** Resolves when none of them is running any more. */
-export async function allGone(pids: readonly number[]): Promise<void> {
-  for (const pid of pids) {
-    for (;;) {
-      const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => null);
-      if (stat === null || stat.slice(stat.lastIndexOf(')') + 2).startsWith('Z')) break;
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  constructor([command, ...args]: readonly string[], options: SpawnOptions) {
+    this.child = spawn(command!, args, { ...options, detached: true });
+    this.pid = this.child.pid!;
+    running.add(this);
+  }
+
+  /** Starts a measurement. The returned function gives the processor time that was used since then. */
+  measureProcessorTime(): () => ProcessorTime {
+    const before = this.processes();
+    return () => {
+      const after = this.processes();
+      const used = Object.fromEntries(PROCESS_TYPES.map((type) => [type, 0])) as Record<ProcessType, number>;
+      for (const { pid, ownMs } of after) used[this.findType(pid)] += ownMs - (before.find((one) => one.pid === pid)?.ownMs ?? 0);
+      const total = sum(after.map((one) => one.withChildrenMs)) - sum(before.map((one) => one.withChildrenMs));
+      return { ...used, 'short-lived': total - sum(Object.values(used)), total };
+    };
+  }
+
+  memoryMb(): number {
+    return sum(this.processes().map(({ pid }) => memoryMb(pid)));
+  }
+
+  /** Kills all its processes, and resolves when they have ended. */
+  async kill(): Promise<void> {
+    if (!running.has(this)) return;
+    const hasExited = () => this.child.exitCode !== null || this.child.signalCode !== null;
+    await waitFor('killed processes to end', () => this.killNow() === 0 && hasExited());
+    running.delete(this);
+  }
+
+  /** Sends SIGKILL to all its processes, and returns their number. */
+  killNow(): number {
+    const alive = this.processes().filter(({ state }) => state !== 'Z');
+    for (const { pid } of alive) {
+      try {
+        process.kill(pid, 'SIGKILL');
+      } catch {
+        // It has ended meanwhile.
+      }
     }
+    return alive.length;
+  }
+
+  private findType(pid: number): ProcessType {
+    if (pid === this.pid) return 'main';
+    const commandLine = readProc(pid, 'cmdline');
+    return PROCESS_TYPES.find((type) => commandLine.includes(`--type=${type}`)) ?? 'other';
+  }
+
+  private processes() {
+    return readdirSync('/proc')
+      .map(Number)
+      .filter(Number.isInteger)
+      .flatMap((pid) => {
+        const stat = readProc(pid, 'stat');
+        // See proc_pid_stat(5). These are the fields after the name, which may contain anything.
+        const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+        const [state, , , session] = fields;
+        if (Number(session) !== this.pid) return [];
+        // User and system time of the process, then those of its children that have ended.
+        const times = fields.slice(11, 15).map((ticks) => Number(ticks) * MS_PER_TICK);
+        return [{ pid, state, ownMs: sum(times.slice(0, 2)), withChildrenMs: sum(times) }];
+      });
   }
 }

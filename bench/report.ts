@@ -1,76 +1,90 @@
-/** The median and the range of some samples. */
-export interface Spread {
-  readonly median: number;
-  readonly least: number;
-  readonly most: number;
-}
-
-/** One row of the comparison. Ratios are ours divided by theirs. */
+/** One measured figure. Its bound applies to the median ratio if there is a reference, else to the median sample. */
 export interface Row {
   readonly what: string;
   readonly unit: string;
-  readonly better: 'less' | 'more';
-  readonly ours: Spread;
-  readonly theirs: Spread;
-  readonly ratio: Spread;
-  readonly must?: number;
-  readonly aim?: number;
+  readonly samples: readonly number[];
+  /** What the figure is compared with: one sample for each of ours, from the same pass. */
+  readonly reference?: { readonly name: string; readonly samples: readonly number[] };
+  readonly atMost?: number;
+  readonly atLeast?: number;
+}
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
+
+/** Returns the quantile for a share from 0 to 1, interpolated between two samples. It is NaN without samples. */
+export function quantile(samples: readonly number[], share: number): number {
+  const sorted = Float64Array.from(samples).sort();
+  const rank = share * (sorted.length - 1);
+  const [below, above] = [sorted[Math.floor(rank)]!, sorted[Math.ceil(rank)]!];
+  return below + (above - below) * (rank % 1);
 }
 
 export function median(samples: readonly number[]): number {
-  const sorted = [...samples].sort((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
+  return quantile(samples, 0.5);
 }
 
-export function spread(samples: readonly number[]): Spread {
-  return { median: median(samples), least: Math.min(...samples), most: Math.max(...samples) };
+/** Measures each contender once per pass, and returns the results of each. The order alternates, because a machine's speed drifts. */
+export async function takeTurns<C, R>(contenders: readonly C[], passes: number, measure: (contender: C) => Promise<R>): Promise<R[][]> {
+  const results = contenders.map((): R[] => []);
+  const order = [...contenders.entries()];
+  for (let pass = 0; pass < passes; pass += 1) {
+    for (const [index, contender] of order) results[index]!.push(await measure(contender));
+    order.reverse();
+  }
+  return results;
 }
 
-/** Quantiles of times in ms. */
-export function quantiles(times: readonly number[]) {
-  const sorted = [...times].sort((a, b) => a - b);
-  const at = (share: number) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
-  return { p50: at(0.5), p99: at(0.99), worst: sorted.at(-1) ?? 0 };
-}
-
-type Verdict = 'aim' | 'must' | 'MISSED' | '';
-
-/** The bound that the median of a row's ratios reaches. */
-export function verdict({ ratio, better, must, aim }: Row): Verdict {
-  const reaches = (bound: number) => (better === 'less' ? ratio.median <= bound : ratio.median >= bound);
-  if (must === undefined) return '';
-  if (aim !== undefined && reaches(aim)) return 'aim';
-  return reaches(must) ? 'must' : 'MISSED';
-}
-
-/** A number with three significant digits. */
-export function short(value: number): string {
-  if (!Number.isFinite(value)) return String(value);
-  const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
-  return value.toFixed(digits);
-}
-
-export function range({ median: middle, least, most }: Spread): string {
-  return least === most ? short(middle) : `${short(middle)} [${short(least)}..${short(most)}]`;
-}
-
-/** The table in Markdown. */
-export function table(rows: readonly Row[]): string {
-  const head = ['figure', 'unit', 'quorum-kiosk', 'etcd', 'ratio', 'must', 'aim', 'reaches'];
-  const cells = rows.map((row) => {
-    const sign = row.better === 'less' ? '<=' : '>=';
-    const bound = (value: number | undefined) => (value === undefined ? '' : `${sign} ${value}`);
-    return [row.what, row.unit, range(row.ours), range(row.theirs), range(row.ratio), bound(row.must), bound(row.aim), verdict(row)];
+/** Returns a function that picks a row's samples from the results of `takeTurns`. The second contender, if any, is the reference. */
+export function compareSamples<R>(name: string, [ours, theirs]: readonly R[][]) {
+  return (pick: (result: R) => number): Pick<Row, 'samples' | 'reference'> => ({
+    samples: ours!.map(pick),
+    ...(theirs && { reference: { name, samples: theirs.map(pick) } }),
   });
-  return markdown(head, cells);
 }
 
-/** Aligns the columns of a table. */
-export function markdown(head: readonly string[], cells: readonly (readonly string[])[]): string {
-  const widths = head.map((_, column) => Math.max(...[head, ...cells].map((line) => line[column]!.length)));
-  const line = (parts: readonly string[]) => `| ${parts.map((part, column) => part.padEnd(widths[column]!)).join(' | ')} |`;
-  return [line(head), `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`, ...cells.map(line), ''].join('\n');
+function ratios({ samples, reference }: Row): number[] | undefined {
+  return reference?.samples.map((theirs, pass) => samples[pass]! / theirs);
+}
+
+/** Reports whether a row is within its bound. "ahead" means that it also reaches the aim: to be at least as good as its reference. */
+export function judge(row: Row): '' | 'holds' | 'ahead' | 'MISSED' {
+  const bound = row.atMost ?? row.atLeast;
+  if (bound === undefined) return '';
+  const value = median(ratios(row) ?? row.samples);
+  const reaches = (limit: number) => (row.atMost === undefined ? value >= limit : value <= limit);
+  if (!reaches(bound)) return 'MISSED';
+  return row.reference !== undefined && reaches(1) ? 'ahead' : 'holds';
+}
+
+function formatNumber(value: number): string {
+  return `${value >= 100 ? Math.round(value) : Number(value.toPrecision(3))}`;
+}
+
+/** Formats the median and the range. */
+function formatSamples(samples: readonly number[] | undefined): string {
+  if (!samples?.every(Number.isFinite)) return '';
+  const [least, middle, most] = [0, 0.5, 1].map((share) => formatNumber(quantile(samples, share)));
+  return least === most ? middle! : `${middle} [${least}..${most}]`;
+}
+
+/** Formats the rows as a table in Markdown. */
+export function formatTable(rows: readonly Row[]): string {
+  const head = ['figure', 'unit', 'Quorum Kiosk', 'next to', 'ratio', 'bound', 'result'];
+  const bound = (sign: string, value?: number) => (value === undefined ? '' : `${sign} ${formatNumber(value)}`);
+  const body = rows.map((row) => [
+    row.what,
+    row.unit,
+    formatSamples(row.samples),
+    row.reference === undefined ? '' : `${row.reference.name} ${formatSamples(row.reference.samples)}`,
+    formatSamples(ratios(row)),
+    bound('<=', row.atMost) + bound('>=', row.atLeast),
+    judge(row),
+  ]);
+  const widths = head.map((_, column) => Math.max(...[head, ...body].map((cells) => cells[column]!.length)));
+  const lines = [head, widths.map((width) => '-'.repeat(width)), ...body];
+  return lines.map((cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |\n`).join('');
 }
 
 const WIDTH = 760;
@@ -79,26 +93,27 @@ const BAR_WIDTH = 400;
 const ROW_HEIGHT = 46;
 const TOP = 58;
 
-export function xml(text: string): string {
+function xml(text: string): string {
   return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** A bar chart with two bars per row and their ratio. It is readable on light and dark pages. @param caption what was run, and where */
-export function picture(rows: readonly Row[], caption: string): string {
-  const shown = rows.filter(({ must }) => must !== undefined);
+/** Draws the rows with a bound relative to etcd as SVG, for light and dark pages. @param caption what was run, and where */
+export function drawChart(rows: readonly Row[], caption: string): string {
+  const shown = rows.filter((row) => row.reference?.name === 'etcd' && (row.atMost ?? row.atLeast) !== undefined);
   const height = TOP + shown.length * ROW_HEIGHT + 18;
   const parts = shown.map((row, index) => {
     const y = TOP + index * ROW_HEIGHT;
-    const longest = Math.max(row.ours.median, row.theirs.median);
+    const [ours, theirs] = [median(row.samples), median(row.reference!.samples)];
+    const longest = Math.max(ours, theirs);
     const bar = (value: number, top: number, kind: string) => {
       const width = Math.max(2, (value / longest) * BAR_WIDTH);
-      return `<rect class="${kind}" x="${LABEL_WIDTH}" y="${top}" width="${width.toFixed(1)}" height="14" rx="2"/><text class="value" x="${(LABEL_WIDTH + width + 6).toFixed(1)}" y="${top + 11}">${xml(`${short(value)} ${row.unit}`)}</text>`;
+      return `<rect class="${kind}" x="${LABEL_WIDTH}" y="${top}" width="${width.toFixed(1)}" height="14" rx="2"/><text class="value" x="${(LABEL_WIDTH + width + 6).toFixed(1)}" y="${top + 11}">${xml(`${formatNumber(value)} ${row.unit}`)}</text>`;
     };
     return [
       `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${xml(row.what)}</text>`,
-      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${xml(`${short(row.ratio.median)} of etcd, ${row.better} is better`)}</text>`,
-      bar(row.ours.median, y + 3, 'ours'),
-      bar(row.theirs.median, y + 20, 'theirs'),
+      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${xml(`${formatNumber(median(ratios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
+      bar(ours, y + 3, 'ours'),
+      bar(theirs, y + 20, 'theirs'),
     ].join('\n');
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${xml(caption)}">

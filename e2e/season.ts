@@ -20,7 +20,7 @@ const BEGAN = Date.UTC(2026, 8, 1);
  * Writes the data folder of a single kiosk with this many slots, one sale each. It uses the real application and store, but without an
  * fsync for each slot, which would take most of a minute.
  */
-export async function writeSeason(cluster: Cluster, kiosk: KioskId, slots: number): Promise<void> {
+export async function writeSeason(cluster: Pick<Cluster, 'site' | 'dataFolder'>, kiosk: KioskId, slots: number): Promise<void> {
   const site = await loadSite(cluster.site);
   if (!site.ok) throw new Error(site.sentence);
   const { uid, events, kiosks } = site.value;

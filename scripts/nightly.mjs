@@ -14,7 +14,7 @@ Long versions of the tests and the benches, one after another. They take about 1
   fuzz        1,000,000 malformed frames and messages to a running kiosk
   clicks      15 minutes of random clicks and keys in a kiosk's window
   demo        the demo without pauses
-  benches     next to etcd, a log with 1,000,000 sales, and changes of the leader; with their bounds
+  benches     next to etcd, a log with 1,000,000 sales, and the window; with their bounds
 `;
 
 /** @param {string} minutes */
@@ -30,8 +30,8 @@ function partsOf(minutes) {
     ['random clicks', path.join(ROOT, 'node_modules/@playwright/test/cli.js'), 'test', 'clicking', '--repeat-each', '45'],
     ['demo', path.join(ROOT, 'scripts', 'demo.mjs'), '--fast'],
     ['bench against etcd', 'bench', 'compare'],
-    ['bench of a long history', 'bench', 'history'],
-    ['bench of handing over', 'bench', 'handover'],
+    ['bench of a long history', 'bench', 'growth'],
+    ['bench of the window', 'bench', 'window'],
   ];
 }
 

@@ -91,20 +91,11 @@ async function kiosk() {
   return become('kiosk');
 }
 
-/** Use a virtual display, so that the user's desktop does not affect the figures. */
-async function ownDisplay() {
-  const display = await startDisplay();
-  Object.assign(process.env, windowEnvironment(display));
-  display.unref();
-  process.on('exit', () => void display.stop());
-}
-
 async function main() {
   if (program === 'kiosk') return kiosk();
   // Programs without a window don't need Electron.
-  const window = program === 'bench' && args[0] === 'window' && !args.includes('--help');
+  const window = program === 'bench' && !args.includes('--help');
   await setup({ window, virtualDisplay: window, faults: program === 'nemesis' });
-  if (window && process.platform === 'linux') await ownDisplay();
   return become(program);
 }
 

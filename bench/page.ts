@@ -1,0 +1,87 @@
+import { EventEmitter, once } from 'node:events';
+import type { Readable, Writable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { withTimeout } from '../shared/timeout';
+import type { App } from './app';
+import type { Site } from './site';
+import { TIMEOUT_MS, waitFor } from './system';
+
+export const SOLD = '[data-testid="result"][data-state="sold"]';
+export const PRINTED = '[data-testid="print-job"][data-stage="printed"]';
+const POLL_MS = 200;
+
+/**
+ * Drives a kiosk's page by the DevTools protocol. Unlike Playwright, it subscribes to no events, leaves no script in the page and does
+ * not attach to the print page, so it adds little work to the measured processes.
+ */
+export class Page {
+  private readonly responses = new EventEmitter();
+  private lastId = 0;
+  private sessionId: string | undefined;
+
+  private constructor(readonly app: App) {
+    let rest = '';
+    (app.child.stdio[4] as Readable).setEncoding('utf8').on('data', (chunk: string) => {
+      const texts = (rest + chunk).split('\0');
+      rest = texts.pop()!;
+      for (const message of texts.map((text) => JSON.parse(text))) this.responses.emit(`${message.id}`, message);
+    });
+  }
+
+  /** Starts a kiosk, and returns its page once it can sell. */
+  static async open(site: Site, kiosk: number): Promise<Page> {
+    const page = new Page(await site.start(kiosk, { switches: ['--remote-debugging-pipe'] }));
+    const { targetInfos } = await page.send<{ targetInfos: { url: string; targetId: string }[] }>('Target.getTargets');
+    const { targetId } = targetInfos.find(({ url }) => url.startsWith('app://kiosk/'))!;
+    page.sessionId = (await page.send<{ sessionId: string }>('Target.attachToTarget', { targetId, flatten: true })).sessionId;
+    await page.waitFor('[data-testid="majority-bar"][data-connection="selling"]');
+    return page;
+  }
+
+  /** Calls a method of the protocol. @throws Error if it fails or times out */
+  async send<T>(method: string, params: object = {}): Promise<T> {
+    this.lastId += 1;
+    (this.app.child.stdio[3] as Writable).write(`${JSON.stringify({ id: this.lastId, sessionId: this.sessionId, method, params })}\0`);
+    const [{ result, error }] = await withTimeout(once(this.responses, `${this.lastId}`), TIMEOUT_MS, method);
+    const failure = error ?? result.exceptionDetails;
+    if (failure !== undefined) throw new Error(`${method} failed: ${JSON.stringify(failure)}`);
+    return result;
+  }
+
+  /** Runs a function in the page. It can use only its arguments, which travel as JSON, and the page's globals. */
+  async evaluate<A extends unknown[], T>(code: (...args: A) => T | Promise<T>, ...args: A): Promise<T> {
+    const params = { expression: `(${code})(...${JSON.stringify(args)})`, awaitPromise: true, returnByValue: true };
+    return (await this.send<{ result: { value: T } }>('Runtime.evaluate', params)).result.value;
+  }
+
+  async waitFor(selector: string): Promise<void> {
+    await waitFor(selector, () => this.evaluate((wanted) => document.querySelector(wanted) !== null, selector), POLL_MS);
+  }
+
+  /** Waits until a button whose text starts with `text` is enabled and not covered, then presses and releases the pointer on it. */
+  async tap(selector: string, text = ''): Promise<void> {
+    const point = await waitFor(`the button ${selector} ${text}`, () => this.evaluate(locateButton, selector, text), POLL_MS);
+    for (const type of ['mousePressed', 'mouseReleased'])
+      await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
+  }
+
+  /** Sells and prints two tickets with a clerk's four taps. */
+  async sellAndPrint(pauseMs: number): Promise<void> {
+    await this.tap('.key', '2');
+    await sleep(pauseMs);
+    await this.tap('.sell-button');
+    await sleep(pauseMs);
+    await this.tap('dialog[open] .button-primary', 'Print');
+    await sleep(pauseMs);
+    await this.waitFor(PRINTED);
+    await this.tap('dialog[open] button', 'Done');
+  }
+}
+
+function locateButton(selector: string, text: string) {
+  const button = [...document.querySelectorAll(`${selector}:enabled`)].find(({ textContent }) => textContent.trim().startsWith(text));
+  if (button === undefined) return null;
+  const { left, top, width, height } = button.getBoundingClientRect();
+  const [x, y] = [left + width / 2, top + height / 2];
+  return button.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
+}
