@@ -28,9 +28,10 @@ export default defineConfig({
       // With what they depend on: some hundred files to find and to open are half of a kiosk's start.
       externalizeDeps: false,
       rolldownOptions: {
-        // One bundle per program; all but `window` run under plain Node.
+        // One bundle per program; all but `window` and its `worker` run under plain Node.
         input: {
           window: entry('main/window/index.ts'),
+          worker: entry('main/window/worker.ts'),
           kiosk: entry('main/kiosk/headless.ts'),
           client: entry('main/client/index.ts'),
           site: entry('main/site/index.ts'),

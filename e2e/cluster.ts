@@ -15,6 +15,7 @@ import { seasonFile } from '../scripts/start/season.mjs';
 import type { Answer } from '../shared/answers';
 import type { Request } from '../shared/requests';
 import { pageOf } from './chromium';
+import { runInKioskThread } from './kioskThread';
 import { launch } from './launch';
 
 const ROOT = path.resolve(import.meta.dirname, '..');
@@ -189,8 +190,9 @@ export class Cluster {
    */
   async stallAtNextAction(id: number, others: readonly ChildProcess[]): Promise<void> {
     base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');
-    await this.kiosk(id).app.evaluate(
-      (_electron, pids) => {
+    await runInKioskThread(
+      this.kiosk(id).app,
+      (pids) => {
         const { promises } = process.getBuiltinModule('node:fs');
         const { rename, readFile } = promises;
         promises.rename = async (from, to) => {

@@ -5,6 +5,7 @@ import { CALL_CHANNEL } from '../shared/ipc';
 import { call, execute } from './api';
 import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './clerk';
 import { type Cluster, expect, result, sell, test } from './cluster';
+import { runInKioskThread } from './kioskThread';
 import { cleanInThemes, tidy } from './looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
@@ -268,15 +269,15 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
 
 test('an action that waits for the disk says so, and ends when the disk answers', async ({ one }) => {
   const { app, page } = await openAlone(one);
-  await app.evaluate((electron) => {
+  await runInKioskThread(app, () => {
     const { promises } = process.getBuiltinModule('node:fs');
     const { rename } = promises;
-    const repaired = process.getBuiltinModule('node:events').once(electron.app, 'disk-repaired');
+    const repaired = process.getBuiltinModule('node:events').once(process, 'disk-repaired');
     promises.rename = (from, to) => repaired.then(() => rename(from, to));
   });
   await sell(page, 1);
   await expect(page.getByTestId('write_stalled')).toContainText('The disk does not answer');
-  await app.evaluate((electron) => electron.app.emit('disk-repaired'));
+  await runInKioskThread(app, () => (process as NodeJS.EventEmitter).emit('disk-repaired'));
   await expect(result(page)).toContainText('Ticket 1');
   await expect(page.getByTestId('write_stalled')).toBeHidden();
 });

@@ -1,9 +1,12 @@
 import { execFile } from 'node:child_process';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { call } from './api';
 import { type } from './boxOffice';
+import { openAlone } from './clerk';
 import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './cluster';
+import { runInKioskThread } from './kioskThread';
 import { output, ROOT } from './packages/release';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];
@@ -151,6 +154,25 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
   // By default Electron would continue.
   const ended = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
   await app.evaluate(() => void Promise.reject(new Error('nobody caught this'))).catch(() => undefined);
+  expect(await ended).toBe(70);
+});
+
+const THREADS = 'a kiosk sells while the main thread is blocked, and an uncaught error in its own thread ends the process';
+test(THREADS, onlyInElectron('it is about the threads of the main process'), async ({ one }, info) => {
+  const { app } = await openAlone(one);
+  const flag = info.outputPath('blocked');
+  const blocked = app.evaluate((_electron, file) => {
+    const fs = process.getBuiltinModule('node:fs');
+    fs.writeFileSync(file, '');
+    while (fs.existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  }, flag);
+  await expect.poll(() => existsSync(flag)).toBe(true);
+  expect(await one.ask(1, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
+  rmSync(flag);
+  await blocked;
+
+  const ended = new Promise<number | null>((resolve) => app.process().once('exit', resolve));
+  await runInKioskThread(app, () => setImmediate(() => void Promise.reject(new Error('nobody caught this')))).catch(() => undefined);
   expect(await ended).toBe(70);
 });
 

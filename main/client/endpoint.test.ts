@@ -85,7 +85,6 @@ describe('the local endpoint', () => {
     const found = await stat(endpoint!.address);
     expect(found.isSocket()).toBe(true);
     expect(found.mode & 0o777).toBe(0o600);
-    expect(process.umask()).not.toBe(0o177);
   });
 
   it('replaces the socket of a killed process, and is deleted when closed', async (context) => {

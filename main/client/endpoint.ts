@@ -1,4 +1,5 @@
-import { rm } from 'node:fs/promises';
+import { once } from 'node:events';
+import { chmod, rm } from 'node:fs/promises';
 import net from 'node:net';
 import type { Answer } from '../../shared/answers';
 import { requestIdSchema } from '../../shared/commands/fields';
@@ -8,8 +9,8 @@ import { describeIssue } from '../../shared/site';
 import { endpointAddress } from './address';
 import { LineReader } from './lines';
 
-/** Only the owner can use the socket, from the moment it exists. */
-const SOCKET_UMASK = 0o177;
+/** Only the owner can use the socket. Until this mode is set, its private folder protects it. */
+const SOCKET_MODE = 0o600;
 /** Requests in flight per client. Above this, nothing more is read from it. */
 const IN_FLIGHT_MAX = 1_024;
 /** How long a closing endpoint waits for clients to read their last answers. */
@@ -34,10 +35,14 @@ export async function startEndpoint(data: string, service: KioskService): Promis
     clients.add(client);
     socket.once('close', () => clients.delete(client));
   });
+  // A connection that can't be accepted must not end the kiosk.
+  server.on('error', () => undefined);
   try {
     if (process.platform !== 'win32') await rm(address, { force: true });
-    await listen(server, address);
+    await once(server.listen(address), 'listening');
+    if (process.platform !== 'win32') await chmod(address, SOCKET_MODE);
   } catch (error) {
+    server.close();
     const { code, message } = error as NodeJS.ErrnoException;
     throw new Error(`the socket for local clients can't be opened at ${address} (${code ?? message})`);
   }
@@ -55,16 +60,6 @@ export async function startEndpoint(data: string, service: KioskService): Promis
         for (const client of clients) client.finish();
       }),
   };
-}
-
-function listen(server: net.Server, address: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    // listen() creates the file with the current umask.
-    const umask = process.umask(SOCKET_UMASK);
-    server.listen(address, resolve);
-    process.umask(umask);
-  });
 }
 
 /** One client of the endpoint. */

@@ -100,3 +100,8 @@ export class Records {
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }
+
+/** Returns the folder of the print queue in a kiosk's data folder. */
+export function printFolder(dataFolder: string): string {
+  return path.join(dataFolder, 'printing');
+}

@@ -1,8 +1,11 @@
 import path from 'node:path';
+import { workerData } from 'node:worker_threads';
 import { homeFolder } from './folders';
 
 /** Whether this program is installed, not run from a checkout. `--installed` simulates that. */
 export function isInstalled(): boolean {
+  // Only Electron's main thread can tell.
+  if (workerData?.isInstalled !== undefined) return workerData.isInstalled;
   return process.versions.electron !== undefined && (process.defaultApp !== true || process.argv.includes('--installed'));
 }
 

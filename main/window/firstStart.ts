@@ -10,6 +10,7 @@ import { homeFolder } from '../site/folders';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../site/provisioning';
 import { built } from './built';
 import { app, BrowserWindow, dialog } from './electron';
+import { HiddenPage } from './hiddenPage';
 import { IpcServer } from './ipc';
 import { findProvisioningFiles, foundFile, MEDIA_MS } from './media';
 import { ASSISTANT_URL } from './pages';
@@ -20,6 +21,7 @@ import { claimProfile } from './profile';
 import { setupSession } from './protocol';
 import { createRouter, route } from './router';
 import { PAGE_PREFERENCES } from './security';
+import { SystemSpooler } from './systemSpooler';
 import { testPage } from './testPage';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
@@ -62,7 +64,7 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
 /** The route table of the assistant's window. This machine has no clerks yet, so the code of the file is the only protection. */
 function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (result: FirstStart) => void) {
   const fileText = z.string().max(PROVISIONING_MAX_LENGTH);
-  const { spooler, document } = systemPrinting(createPdfPrinter());
+  const { spooler, document } = systemPrinting(createPdfPrinter(), new SystemSpooler(new HiddenPage(), new HiddenPage()));
   let opened: Provisioning | null = null;
   return {
     state: route(

@@ -1,7 +1,9 @@
 import path from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { failStop, limitShutdown } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
+import { built } from './built';
 import { app } from './electron';
 import { findKnown, toolWords } from './firstKiosk';
 import { openWindow, refuse } from './firstWindow';
@@ -10,7 +12,7 @@ import { disableChromiumNetwork } from './security';
 
 /**
  * The first moments of the window. This module loads little, so that the window opens at once. Its page loads in another process while
- * this one loads the kiosk's code and reads its log.
+ * a worker thread loads the kiosk's code and reads its log.
  */
 
 failStop();
@@ -30,11 +32,12 @@ async function start(): Promise<void> {
   if (app.isPackaged && unsafe !== undefined)
     return refuse(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
   const words = ownArguments();
+  const worker = new Worker(built('main', 'worker.js'), { workerData: { isInstalled: isInstalled() } });
   const known = findKnown(words, isInstalled());
   const opened = known === null ? null : await openWindow(known);
   if (known !== null && opened === null) return;
   const { runKiosk } = await import('./kiosk');
-  await runKiosk(words, opened);
+  await runKiosk(worker, words, opened);
 }
 
 /** Runs one of the operator's programs in this process, without a window. */

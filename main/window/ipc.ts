@@ -1,5 +1,4 @@
 import type { BrowserWindow, WebFrameMain } from 'electron';
-import { compare } from 'fast-json-patch';
 import { CALL_CHANNEL, type IpcReply, UPDATE_CHANNEL, type Update } from '../../shared/ipc';
 import { ipcMain } from './electron';
 import { isOwnPage } from './pages';
@@ -7,24 +6,15 @@ import type { Router } from './router';
 
 /** Connects the page of one window with a router. A window opens before its kiosk runs, so calls wait until their route is served. */
 export class IpcServer {
-  /** Called whenever the page makes a call. */
-  onCall = () => {};
   private router: Router | null = null;
   private only: readonly unknown[] | undefined;
   private readonly waiting: (() => void)[] = [];
-  /** The last published result of each route. */
-  private readonly published = new Map<unknown, object>();
 
   constructor(private readonly window: BrowserWindow) {
     // The kiosk's window takes over from the assistant's.
     ipcMain.removeHandler(CALL_CHANNEL);
     ipcMain.handle(CALL_CHANNEL, async ({ senderFrame }, name: unknown, argument: unknown): Promise<IpcReply> => {
-      if (this.isOwnFrame(senderFrame)) {
-        this.onCall();
-        // A page that asks for a result does not have it, for example after a reload. So the next update is complete.
-        this.published.delete(name);
-        return this.call(name, argument);
-      }
+      if (this.isOwnFrame(senderFrame)) return this.call(name, argument);
       // The texts belong to the kiosk's code, which is not loaded yet when the window opens.
       const { said } = await import('../../shared/said');
       return { ok: false, error: said('foreign_page') };
@@ -38,15 +28,8 @@ export class IpcServer {
     for (const resume of this.waiting.splice(0)) resume();
   }
 
-  /** Sends the page what has changed in the result of a route without an argument, if the page may call that route. */
-  async publish(name: string): Promise<void> {
-    const reply = await this.call(name, undefined);
-    if (!reply.ok || this.window.isDestroyed()) return;
-    const before = this.published.get(name);
-    const result = structuredClone(reply.value as object);
-    this.published.set(name, result);
-    const update: Update = before === undefined ? { result } : { patch: compare(before, result) };
-    this.window.webContents.send(UPDATE_CHANNEL, name, update);
+  send(route: string, update: Update): void {
+    if (!this.window.isDestroyed()) this.window.webContents.send(UPDATE_CHANNEL, route, update);
   }
 
   private async call(name: unknown, argument: unknown): Promise<IpcReply> {

@@ -1,7 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserWindow } from 'electron';
-import type { KioskService } from '../../shared/service';
 import { withTimeout } from '../../shared/timeout';
 import { writeDurably } from '../storage/files';
 
@@ -12,8 +11,8 @@ const EVERY_MS = 2_000;
 const DRAW_MS = 400;
 const CAPTURE_MS = 10_000;
 
-/** Saves a PNG of the window to a file, for machines without a screen. */
-export function setupPicture(window: BrowserWindow, service: KioskService, file: string, log: (line: string) => void): void {
+/** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
+export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boolean>, file: string, log: (line: string) => void) {
   let scheduled = false;
   let first = true;
   const take = async () => {
@@ -33,12 +32,12 @@ export function setupPicture(window: BrowserWindow, service: KioskService, file:
     setTimeout(() => void take(), delayMs);
   };
   const latest = setTimeout(() => schedule(0), FIRST_MS);
-  const onView = () => {
-    if (first && service.view().connection !== 'selling') return;
+  const onChange = async () => {
+    if (first && !(await isSelling())) return;
     schedule(first ? DRAW_MS : EVERY_MS);
     if (first) clearTimeout(latest);
     first = false;
   };
-  service.subscribe(onView);
-  window.webContents.once('did-finish-load', onView);
+  window.webContents.once('did-finish-load', onChange);
+  return onChange;
 }

@@ -1,10 +1,8 @@
 import type { PrintLanguage } from '../../shared/printing';
 import type { RunningKiosk } from '../kiosk';
 import { CupsSpooler, type DocumentPrinter, type PageParts, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../printing';
-import { HiddenPage } from './hiddenPage';
 import { isBeingCancelled } from './openSales';
 import { pagesHtml } from './pageHtml';
-import { SystemSpooler } from './systemSpooler';
 
 /** By this time a kiosk sells or says why it can't. */
 const FIRST_LOOK_MS = 1_000;
@@ -17,6 +15,7 @@ export interface PrintingParts {
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
   readonly pdf: DocumentPrinter;
+  readonly system: SystemPrinting;
   readonly language: () => PrintLanguage;
   readonly log: (line: string) => void;
 }
@@ -38,10 +37,10 @@ export interface SystemPrinting {
 }
 
 /** CUPS takes PDFs. On Windows, Electron prints. */
-export function systemPrinting(pdf: DocumentPrinter): SystemPrinting {
+export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
-    spooler: new SystemSpooler(new HiddenPage(), new HiddenPage()),
+    spooler: windowsSpooler,
     document: async (pages, size) => new TextEncoder().encode(pagesHtml(pages, size)),
   };
 }
@@ -49,7 +48,7 @@ export function systemPrinting(pdf: DocumentPrinter): SystemPrinting {
 /** The kiosk's print queue. It uses this window's renderer, and the log for claims. */
 export function setupPrinting(parts: PrintingParts): PrintQueue {
   const { service } = parts.kiosk;
-  const { spooler, document } = systemPrinting(parts.pdf);
+  const { spooler, document } = parts.system;
   const queue = new PrintQueue({
     kiosk: service.view().kiosk.id,
     saved: parts.savedQueue,

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { activeClerk } from '../../shared/access';
 import { DEFAULT_SETTINGS, EMPTY_TILL, PERMISSIONS, type Permission } from '../../shared/constants';
 import type { RouteTable, WindowMode } from '../../shared/ipc';
@@ -7,10 +7,9 @@ import type { SessionView } from '../../shared/session';
 import { createRouter } from './router';
 import { type RouteDeps, runningRoutes, startRoutes } from './routes';
 import type { SettingsFile } from './settings';
-import { reset, world } from './testing/electron';
+import { electron, reset, world } from './testing/electron';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 
-vi.mock('./electron', async () => (await import('./testing/electron')).electron);
 beforeEach(reset);
 
 /** The second ticket was claimed for printing. The receipt was claimed for all sales but 2.1. */
@@ -57,6 +56,7 @@ function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
         ],
       }),
     },
+    desktop: { openPath: electron.openPath },
     mode,
   } as unknown as RouteDeps;
   return { ...startRoutes(deps.kiosk, { get: () => DEFAULT_SETTINGS } as SettingsFile, mode), ...runningRoutes(deps) };

@@ -1,4 +1,3 @@
-import type { BrowserWindow } from 'electron';
 import { z } from 'zod';
 import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/access';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
@@ -18,21 +17,18 @@ import type { RunningKiosk } from '../kiosk';
 import { type PageParts, type PrintQueue, ticketDocuments } from '../printing';
 import { holds, type TicketName } from '../printing/ticketNames';
 import { runLine } from './consoleLine';
-import { openPath } from './electron';
 import { writeExport, writeFresh } from './exports';
-import type { HiddenPage } from './hiddenPage';
 import type { OpenSales } from './openSales';
-import { printWindowToPdf } from './pdf';
 import { route } from './router';
 import type { SettingsFile } from './settings';
+import type { MainThread } from './threads';
 
 export interface RouteDeps {
-  readonly window: BrowserWindow;
   readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'reports' | 'actions'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
-  readonly printPage: Pick<HiddenPage, 'warm'>;
+  readonly desktop: Pick<MainThread, 'openPath' | 'printWindowToPdf' | 'warmPrintPage'>;
   readonly pages: () => PageParts;
   readonly mode: WindowMode;
 }
@@ -92,7 +88,7 @@ export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' |
 }
 
 /** All other routes. Each row says who may call it, what it takes, and what it does. */
-export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, printPage, pages, mode }: RouteDeps) {
+export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
   const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let exported: { readonly file: string; readonly clerk: string } | null = null;
@@ -170,7 +166,7 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
     }),
     /** Saves the report on the screen under this name, and returns the path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await printWindowToPdf(window)) };
+      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
       return exported.file;
     }),
     /** Opens an export or a PDF of tickets in the desktop's program for it. */
@@ -184,14 +180,14 @@ export function runningRoutes({ window, kiosk, exportFolder, queue, openSales, p
       async (file) => {
         // Any other path could start a program. At a locked counter, so could the viewer.
         const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
-        if (!allowed || (await openPath(file)) !== '') throw told('file_not_opened', file);
+        if (!allowed || (await desktop.openPath(file)) !== '') throw told('file_not_opened', file);
       },
     ),
 
     /** Previews of a sale's tickets. */
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // Somebody who looks at tickets will probably print them.
-      printPage.warm();
+      desktop.warmPrintPage();
       const parts = pages();
       const mayReprint = allows(session.view(), ['reprint']);
       // The preview of a printed ticket is as good as a copy.

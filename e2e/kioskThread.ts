@@ -1,0 +1,26 @@
+import type { ElectronApplication } from '@playwright/test';
+
+/**
+ * Runs a function in the kiosk's worker thread, as `app.evaluate` does in the main thread. The argument travels as JSON.
+ * @throws Error if the function throws
+ */
+export async function runInKioskThread<A>(app: ElectronApplication, code: (argument: A) => void, argument?: A): Promise<void> {
+  await app.evaluate(
+    async (_electron, expression) => {
+      const { once } = process.getBuiltinModule('node:events');
+      const session = new (process.getBuiltinModule('node:inspector').Session)();
+      session.connect();
+      const attached = once(session, 'NodeWorker.attachedToWorker');
+      session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
+      const { sessionId } = (await attached)[0].params;
+      const responded = once(session, 'NodeWorker.receivedMessageFromWorker');
+      const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression } });
+      session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
+      const response: string = (await responded)[0].params.message;
+      // A session must not be closed while it delivers a message.
+      setImmediate(() => session.disconnect());
+      if (response.includes('exceptionDetails')) throw new Error(response);
+    },
+    `(${code})(${JSON.stringify(argument)})`,
+  );
+}

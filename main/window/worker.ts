@@ -1,0 +1,138 @@
+import path from 'node:path';
+import { parentPort } from 'node:worker_threads';
+import { OPERATOR } from '../../shared/clerks';
+import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { chosenPrinter } from '../../shared/printing';
+import { told } from '../../shared/said';
+import { type RunningKiosk, startKiosk } from '../kiosk';
+import { limitShutdown } from '../kiosk/failStop';
+import type { Installation } from '../kiosk/installation';
+import type { DocumentPrinter } from '../printing';
+import { printFolder, Records, type SavedQueue } from '../printing/records';
+import { OpenSales } from './openSales';
+import { pageParts, setupPrinting, systemPrinting } from './printing';
+import { Publisher } from './publisher';
+import { createRouter, type Router } from './router';
+import { runningRoutes, startRoutes } from './routes';
+import { SettingsFile } from './settings';
+import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './threads';
+
+/** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
+
+// An uncaught error ends this thread at once, and the main thread then ends the process.
+process.on('unhandledRejection', (error) => {
+  throw error;
+});
+
+let running: RunningKiosk | undefined;
+/** The main thread holds back all calls until this is set. */
+let router: Router;
+
+const main = connectThreads<MainThread, KioskThread>(parentPort!, {
+  start,
+  call(route, argument) {
+    running?.touched();
+    // A page that asks for a result does not have it, for example after a reload.
+    publisher.reset(route);
+    return router(route, argument);
+  },
+  isSelling: () => running?.service.view().connection === 'selling',
+  slept: () => running?.slept(),
+  stop: () => void running?.stop(),
+});
+const publisher = new Publisher((...call) => router(...call), main.onUpdate.asEvent);
+const log = (line: string) => void main.log(line);
+
+async function start(options: StartOptions): ReturnType<KioskThread['start']> {
+  let saved!: Saved;
+  let routes!: StartRoutes;
+  let unsubscribe = () => {};
+  const started = await startKiosk({
+    ...options.args,
+    log,
+    async onFolder(folder) {
+      void main.onFolder(folder);
+      saved = await loadSaved(folder, options.installed);
+    },
+    // The window shows the kiosk while it links with the others.
+    onMade(kiosk) {
+      routes = startRoutes(kiosk, saved.settings, options.mode);
+      router = createRouter(routes, () => kiosk.session.view(), log);
+      unsubscribe = kiosk.service.subscribe(() => void publisher.publish('view'));
+      void main.onStartRoutes(Object.keys(routes));
+    },
+    onStopping() {
+      // Either thread may hang, so each limits the time.
+      limitShutdown();
+      void main.onStopping();
+    },
+  });
+  if (!started.ok) {
+    unsubscribe();
+    return started;
+  }
+  running = started.kiosk;
+  serve(running, options, saved, routes);
+  return { ok: true, value: running.ready };
+}
+
+type StartRoutes = ReturnType<typeof startRoutes>;
+
+/** What the window keeps in the data folder. */
+interface Saved {
+  readonly settings: SettingsFile;
+  readonly savedQueue: SavedQueue;
+}
+
+async function loadSaved(data: string, installed: Installation | null): Promise<Saved> {
+  // As chosen when this machine was set up, until somebody changes it here.
+  const { language, printsAtOnce } = installed ?? DEFAULT_SETTINGS;
+  const [settings, savedQueue] = await Promise.all([
+    SettingsFile.open(data, log, { ...DEFAULT_SETTINGS, language, printsAtOnce }),
+    new Records(printFolder(data), log).load(),
+  ]);
+  return { settings, savedQueue };
+}
+
+/** Connects a running kiosk with its print queue and its page. */
+function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { settings, savedQueue }: Saved, routes: StartRoutes): void {
+  void kiosk.stopped.then(main.onStopped);
+  const language = () => settings.get().language ?? systemLanguage;
+  void main.onLanguage(language());
+  settings.subscribe(() => void main.onLanguage(language()));
+
+  const pdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
+  const { printers, submit, find, cancel } = main;
+  const system = systemPrinting(pdf, { follows: false, printers, submit, find, cancel });
+  const printing = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf, system, language, log };
+  const queue = setupPrinting(printing);
+  kiosk.leaveAfter((limitMs) => queue.finish(limitMs));
+  kiosk.printWith((sale, tickets) => {
+    const clerk = kiosk.service.view().desk.clerk?.id ?? OPERATOR;
+    return queue.add({ sale, clerk, tickets, ...queue.view().choice });
+  });
+  queue.subscribe((view) => kiosk.tellPrinter(chosenPrinter(view)));
+  queue.subscribe(() => void publisher.publish('printQueue'));
+
+  const otherRoutes = runningRoutes({
+    kiosk,
+    exportFolder: path.join(kiosk.dataFolder, 'exports'),
+    queue,
+    openSales: new OpenSales(kiosk, queue, () => void publisher.publish('openSales')),
+    desktop: {
+      openPath: main.openPath,
+      warmPrintPage: main.warmPrintPage,
+      printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
+    },
+    pages: () => pageParts(printing),
+    mode,
+  });
+  router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
+  kiosk.actions.on('change', () => void publisher.publish('actions')).restore();
+  kiosk.session.open();
+}
+
+/** The main thread has logged the cause. */
+function throwPdfFailed(): never {
+  throw told('pdf_failed');
+}
