@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { MANY_CLIENTS, mustSell, sell } from './load';
-import { median, type Row } from './report';
+import { type Row, sum } from './report';
 import { Site } from './site';
 import { install, run, waitFor } from './system';
 
@@ -11,7 +11,7 @@ const SALES_BEFORE_CUT = 3_000;
 const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=pwrite64 -e status=successful -o'.split(' ');
 
 /**
- * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see a sync for
+ * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see two syncs for
  * each sale. With 64 clients, a power cut is simulated: the disk is a file, and a copy of that file lacks whatever was not synced.
  */
 export async function durability(folder: string): Promise<Row[]> {
@@ -29,7 +29,8 @@ export async function durability(folder: string): Promise<Row[]> {
   const countSyncs = () => site.nodes.map((kiosk) => readFileSync(trace(kiosk), 'utf8').split(/journal-\d+\.db>/).length);
   const before = countSyncs();
   await sell(site, leader, 1, { sales: SINGLE_SALES });
-  const syncs = countSyncs().map((after, index) => after - before[index]!);
+  // Each sale may have a different majority, and a kiosk that is behind syncs several sales at once.
+  const syncs = countSyncs().map((after, index) => Math.min(after - before[index]!, SINGLE_SALES));
 
   const acknowledged = await sellUntilCut(site, leader, () => copyFileSync(image, copy));
   const restarted = new Site(mount(copy), site.nodes);
@@ -40,10 +41,10 @@ export async function durability(folder: string): Promise<Row[]> {
   await restarted.kill();
   return [
     {
-      what: `syncs for ${SINGLE_SALES} single sales, at two of three kiosks`,
+      what: `syncs for ${SINGLE_SALES} single sales`,
       unit: 'syncs',
-      samples: [median(syncs)],
-      atLeast: SINGLE_SALES,
+      samples: [sum(syncs)],
+      atLeast: 2 * SINGLE_SALES,
     },
     { what: 'power cut: acknowledged sales at a majority', unit: 'sales', samples: [onMajority], atLeast: acknowledged.length },
     { what: 'power cut: sold after the restart', unit: 'sales', samples: [sold], atLeast: SINGLE_SALES + acknowledged.length },
