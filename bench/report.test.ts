@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { compareSamples, drawChart, judge, quantile, takeTurns } from './report';
+
+const ROW = { what: 'latency', unit: 'ms', samples: [30, 15, 100] };
+const COMPARED = { ...ROW, reference: { name: 'etcd', samples: [20, 10, 10] } };
+
+test('quantiles are interpolated between sorted samples', () => {
+  expect([0, 0.5, 1].map((share) => quantile([100, 9, 20, 30], share))).toEqual([9, 25, 100]);
+});
+
+test.each([
+  [{ ...ROW, atMost: 30 }, 'holds'],
+  [{ ...ROW, atMost: 0 }, 'MISSED'],
+  [{ ...ROW, samples: [], atMost: 30 }, 'MISSED'],
+  [{ ...COMPARED, atMost: 2 }, 'holds'],
+  [{ ...COMPARED, atLeast: 2 }, 'MISSED'],
+  [{ ...COMPARED, atLeast: 1 }, 'ahead'],
+])('a bound applies to the median of the ratios, or else of the samples (%#)', (row, result) => {
+  expect(judge(row)).toBe(result);
+});
+
+test('contenders go first in turns, and keep their own results', async () => {
+  let turn = 0;
+  const results = await takeTurns([10, 20], 2, async (contender) => contender + turn++);
+  expect(compareSamples('etcd', results)(Number)).toEqual({ samples: [10, 13], reference: { name: 'etcd', samples: [21, 22] } });
+});
+
+test('the chart shows the rows with a bound relative to etcd', () => {
+  const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED, { ...COMPARED, atMost: 2 }], '');
+  expect(svg.match(/\S{3} of etcd/g)).toEqual(['1.5 of etcd']);
+  expect(svg).not.toContain('NaN');
+});
