@@ -7,8 +7,7 @@ import { install, run, waitFor } from './system';
 
 const SINGLE_SALES = 300;
 const SALES_BEFORE_CUT = 3_000;
-/** Traces the call that makes a journal durable. On Linux that is the write itself. */
-const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=pwrite64 -e status=successful -o'.split(' ');
+const STRACE = 'strace -D -f --seccomp-bpf -qq -y -e trace=fdatasync -e status=successful -o'.split(' ');
 
 /**
  * Checks in two ways that a sale is on the disks of a majority before it is acknowledged. With one client, the kernel must see two syncs for
