@@ -19,9 +19,9 @@ const BETWEEN_TAPS_MS = 150;
 const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
 
-/** Starts a site of three, and stops the measured kiosk again once Chromium has filled its caches, which takes two starts. */
-async function prepareSite(folder: string): Promise<Site> {
-  const site = await Site.create(folder, 3);
+/** Starts a site, and stops the measured kiosk again once Chromium has filled its caches, which takes two starts. */
+async function prepareSite(folder: string, size = 3): Promise<Site> {
+  const site = await Site.create(folder, size);
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
     await site.waitForLeader();
@@ -101,15 +101,16 @@ function recordTaps({ what, button, text, result }: Record<'what' | 'button' | '
   document.addEventListener('click', onClick, true);
 }
 
-/** Measures the memory of all processes of a kiosk that has made one sale, before and after others make `count` sales. */
+/** Measures the memory of all processes of a kiosk that has made one sale, before and after clients make `count` sales. */
 export async function memory(folder: string, { count }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+  // Other kiosks on this machine would share Electron's pages with it.
+  const site = await prepareSite(folder, 1);
   const page = await Page.open(site, KIOSK);
   await page.tap('.key', '2');
   await page.tap('.sell-button');
   await sleep(REST_MS);
   const reference = { name: 'before', samples: [page.app.memoryMb()] };
-  await sell(site, OTHER, MANY_CLIENTS, { sales: count });
+  await sell(site, KIOSK, MANY_CLIENTS, { sales: count });
   await sleep(REST_MS);
   const samples = [page.app.memoryMb()];
   await site.kill();
