@@ -7,10 +7,23 @@ import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, retryWhileBusy, sizeOf, syncFile } from './files';
 import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';
 
-/** Plain JSON. NeDB drops a document whose `_id` is 0 or empty, and refuses keys that contain a dot or begin with `$`. */
+/** Plain JSON. NeDB drops a document whose `_id` is 0 or empty. */
 export interface Document {
   readonly _id: number | string;
   readonly [field: string]: unknown;
+}
+
+/**
+ * A document as NeDB holds it. Nothing is looked up but the id, and NeDB would copy and check every nested object several times in each
+ * write. The hooks convert between this and a line of the file, which holds the document itself.
+ */
+interface Entry {
+  readonly _id: Document['_id'];
+  readonly json: string;
+}
+
+function toEntry(document: Document): Entry {
+  return { _id: document._id, json: asciiJson(JSON.stringify(document)) };
 }
 
 /**
@@ -26,19 +39,16 @@ export class DataFile {
   /** Used for fsync only. NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
   private writing: Promise<void> = Promise.resolve();
-  /** For each line of the current append group but the last, in reverse order: how many bytes follow it. */
-  private readonly following: number[] = [];
-  /** How many bytes the previous line has announced to follow it. */
-  private announced = 0;
+  /** The length that the file will have after the newest `insert`. */
+  private groupEnd = 0;
 
   private constructor(readonly file: string) {
     this.store = Datastore.create({
       filename: file,
       corruptAlertThreshold: 0,
       modes: { fileMode: FILE_MODE, dirMode: FOLDER_MODE },
-      afterSerialization: (json: string) => this.encode(json),
-      // An empty text is not JSON, so NeDB counts the line as corrupt.
-      beforeDeserialization: (line: string) => intactPayload(line) ?? '',
+      afterSerialization: (serialized: string) => this.encode(serialized),
+      beforeDeserialization: decode,
     } as Parameters<typeof Datastore.create>[0]);
   }
 
@@ -61,21 +71,21 @@ export class DataFile {
   }
 
   /** Returns all documents in the order of their ids. */
-  find(): Promise<Document[]> {
-    return this.store.find<Document>({}).sort({ _id: 1 }).exec();
+  async find(): Promise<Document[]> {
+    const entries = await this.store.find<Entry>({}).sort({ _id: 1 });
+    return entries.map(({ json }) => JSON.parse(json));
   }
 
   /** Adds new documents as one append group, with one write and one fsync. */
   insert(documents: readonly Document[]): Promise<void> {
-    // NeDB shows the hook one document at a time, so the later ones are measured in advance.
-    for (const document of documents.slice(1).reverse())
-      this.following.push((this.following.at(-1) ?? 0) + lineBytes(asciiJson(JSON.stringify(document))));
-    return this.commit(() => this.store.insert(documents));
+    const entries = documents.map(toEntry);
+    this.groupEnd = entries.reduce((end, { json }) => end + lineBytes(json), this.bytes);
+    return this.commit(() => this.store.insert(entries));
   }
 
   /** Adds or replaces a document. */
   update(document: Document): Promise<void> {
-    return this.commit(() => this.store.update({ _id: document._id }, document, { upsert: true }));
+    return this.commit(() => this.store.update({ _id: document._id }, toEntry(document), { upsert: true }));
   }
 
   remove(_id: Document['_id']): Promise<void> {
@@ -89,12 +99,10 @@ export class DataFile {
     this.handle = null;
   }
 
-  private encode(json: string): string {
-    const payload = asciiJson(json);
-    const following = this.following.pop() ?? 0;
-    const remaining = lineBytes(payload) + following;
-    invariant(this.announced === 0 || this.announced === remaining, 'a document is not plain JSON');
-    this.announced = following;
+  /** Makes the line for an entry or for NeDB's mark of a removal. Outside of `insert`, each line is a group of its own. */
+  private encode(serialized: string): string {
+    const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? asciiJson(serialized);
+    const remaining = Math.max(this.groupEnd - this.bytes, lineBytes(payload));
     this.bytes += lineBytes(payload);
     this.lines += 1;
     return encodeLine(payload, remaining);
@@ -118,6 +126,14 @@ export class DataFile {
     // While ext4 turns read-only after an error, a sync may report success and write nothing.
     accessSync(this.file, constants.W_OK);
   }
+}
+
+/** The inverse of `DataFile.encode`. If it throws, NeDB refuses the file. */
+function decode(line: string): string {
+  const json = intactPayload(line);
+  if (json === null) throw new Error('damaged line');
+  const { _id, $$deleted } = JSON.parse(json) as Document;
+  return JSON.stringify({ _id, $$deleted, json });
 }
 
 /**
