@@ -155,7 +155,7 @@ it('a slow download is not aborted', async () => {
     }
     response.end();
   };
-  await setUp(process.execPath, 5000);
+  await setUp(5000);
   expect(await runtime()).toBe('2.0.0');
 });
 
@@ -169,14 +169,14 @@ it('the installed runtime still starts after it was zipped, downloaded and unpac
 
 it('for a day after a failure the download is not tried again, and a new clone gets the fallback', async () => {
   await writeFile(cached(FAILURE), `no network\n${mirror()}\n`);
-  expect(await setUp(process.execPath)).toBe('');
+  expect(await setUp()).toBe('');
   await rm(at('dist'), { recursive: true });
   await makeRuntime(cached('electron-33.2.1-linux-x64'), '33.2.1');
-  expect(await setUp(process.execPath)).toContain("2.0.0 can't be installed: no network.");
+  expect(await setUp()).toContain("2.0.0 can't be installed: no network.");
   expect(await runtime()).toBe('33.2.1');
   expect(asked).toEqual([]);
 
   await writeFile(cached(FAILURE), 'no network\nhttps://another.example/\n');
   answer = (_, response) => response.writeHead(404).end();
-  expect(await setUp(process.execPath)).toContain('answered with HTTP status 404');
+  expect(await setUp()).toContain('answered with HTTP status 404');
 });
