@@ -2,7 +2,6 @@ import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyAnswer, BuyItem } from '../../shared/commands/buy';
 import { type Attempt, type CommandCall, isSettled } from './history';
-import { now } from './recorder';
 import type { Requester } from './requester';
 
 /** A small pool that is nearly sold out all the time, and one that never is. */
@@ -28,13 +27,13 @@ interface Talk {
   readonly calls: CommandCall[];
 }
 
-/** Clients at all kiosks until the time is over. They buy, cancel, void, claim, repeat requests and read. */
-export async function crowd(kiosks: readonly KioskId[], requester: Requester, random: Random, until: number): Promise<void> {
+/** Clients at all kiosks until the signal is aborted. They buy, cancel, void, claim, repeat requests and read. */
+export async function crowd(kiosks: readonly KioskId[], requester: Requester, random: Random, signal: AbortSignal): Promise<void> {
   const talk: Talk = { sales: [], calls: [] };
   const clients = kiosks.flatMap((home) =>
     Array.from({ length: CLIENTS_PER_KIOSK }, (_, index) => new Client(`c${home}-${index + 1}`, home, kiosks, requester, random, talk)),
   );
-  await Promise.all(clients.map((client) => client.run(until)));
+  await Promise.all(clients.map((client) => client.run(signal)));
 }
 
 class Client {
@@ -49,8 +48,8 @@ class Client {
     private readonly talk: Talk,
   ) {}
 
-  async run(until: number): Promise<void> {
-    while (now() < until) {
+  async run(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
       await this.once();
       await pause(this.random.int(...THINK_MS));
     }

@@ -1,5 +1,6 @@
 import type { Attempt, CommandAttempt } from './history';
 import type { Timeline } from './logs';
+import { countConfirmedShows, countSold } from './progress';
 import type { Replay } from './replay';
 
 /** Numbers about a history. Without violations it only means something if a lot happened. */
@@ -43,10 +44,10 @@ export function figuresOf(attempts: readonly Attempt[], timeline: Timeline, repl
   const times = sales.map(({ start, end }) => end - start).sort((a, b) => a - b);
   const unknown = new Set(ended('unknown').map(({ call }) => call.requestId));
   const shown = attempts.flatMap(({ call, outcome }) => (call.op === 'show' && outcome.kind === 'ok' ? [outcome.answer] : []));
-  const confirmed = shown.filter((answer) => 'confirmed' in answer && answer.confirmed).length;
+  const confirmed = countConfirmedShows(attempts);
   return {
     attempts: attempts.length,
-    sold: done('buy'),
+    sold: countSold(attempts),
     cancelled: done('cancel'),
     voided: done('void'),
     printed: done('print'),

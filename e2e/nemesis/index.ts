@@ -15,7 +15,7 @@ jump, a disk is full, and members change. Then it checks what the clients saw: e
 ticket was sold twice, no cancelled sale came back, and all answers fit one order of events (linearizability).
 
   --runs N      number of runs (20; 1 with --cuts or --reserves)
-  --seconds N   length of each run (20)
+  --seconds N   length of each run (20); its faults are repeated if the clients got too little done
   --seed N      seed of the first run; the next ones count up. A seed repeats the faults, but not the exact timing
   --cuts N      instead: N kiosks, with every minority cut off in one or both directions
   --most N      at most this many of those cuts

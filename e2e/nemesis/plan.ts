@@ -128,9 +128,9 @@ export function drawPlan(random: Random, kiosks: readonly KioskId[], means: Mean
   return plan.sort((a, b) => a.at - b.at);
 }
 
-/** Length of a cut, and of the pause after it in which the kiosks link again. */
+/** Minimum length of a cut, and the pause after it. */
 const CUT_MS = 2_600;
-const CALM_AFTER_CUT_MS = 900;
+export const CALM_AFTER_CUT_MS = 900;
 
 /** Cuts off every minority in one and both directions, in random order. @param most the highest number of cuts */
 export function cuts(random: Random, kiosks: readonly KioskId[], most: number): readonly PlannedFault[] {

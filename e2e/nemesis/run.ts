@@ -1,33 +1,37 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
+import { invariant } from '../../shared/invariant';
 import { aftermathOf, opened } from './aftermath';
 import { check } from './checker';
 import { CONTESTED, crowd, ENDLESS } from './clients';
 import { findClockLibrary } from './clock';
 import { SmallDisk } from './disk';
-import { type HistoryLine, type Isolation, isAttempt } from './history';
 import { Hosts } from './hosts';
 import { Kiosks, type SitePlan } from './kiosks';
 import { Links } from './links';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
-import { cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
+import { CALM_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
 import type { EventPlan } from './pools';
+import { countConfirmedShows, countSold, hasMajoritySold } from './progress';
 import { now, Recorder } from './recorder';
 import { formatVerdict } from './report';
 import { Requester } from './requester';
 import { RESERVED } from './reserves/clients';
 import { reservesTrial } from './reserves/trial';
 import { firstLine } from './sandbox';
-import type { Outcome, Stage, Trial } from './trial';
+import { type Outcome, type Stage, type Trial, until } from './trial';
 
 const SECOND_MS = 1_000;
-/** With fewer sales per second, a run proves nothing. */
+/** With fewer sales per planned second, a run proves nothing. */
 const LEAST_SOLD_PER_S = 3;
 const LEAST_SHOWS_PER_S = 1;
 const LEAST_FAULTS_PER_S = 0.3;
+/** A slow machine repeats the planned faults until it has reached these numbers, in at most this many rounds. */
+const ROUNDS_MAX = 4;
 
 /** The kind of run. */
 export type Course =
@@ -106,15 +110,23 @@ function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Rando
     plan: plan.map(plannedWords),
     async run(stage) {
       const { kiosks, requester, nemesis, history } = stage;
-      await Promise.all([crowd(ids, requester, random, now() + seconds * SECOND_MS), nemesis.run(plan)]);
+      const least = { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S };
+      const isEnough = () =>
+        countSold(history) >= least.sold &&
+        countConfirmedShows(history) >= least.confirmedShows &&
+        tooCalm(plan, nemesis, seconds).length === 0;
+      const disturb = async () => {
+        for (let round = 0; round < ROUNDS_MAX; round += 1) {
+          await (course.kind === 'cuts' ? runCuts(stage, plan) : nemesis.run(plan));
+          if (isEnough() || nemesis.problems.length > 0) return;
+        }
+      };
+      const clients = new AbortController();
+      await Promise.all([crowd(ids, requester, random, clients.signal), disturb().finally(() => clients.abort())]);
       const aftermath = await aftermathOf(stage);
-      // With other faults at the same time, the majority may have had problems too.
-      const problems = [...tooCalm(plan, nemesis, seconds), ...(course.kind === 'cuts' ? idleMajorities(history) : [])];
+      const problems = [...tooCalm(plan, nemesis, seconds)];
       if (!aftermath.ok) return { problems: [aftermath.why, ...problems], figures: null };
-      const verdict = check(
-        { history, dumps: aftermath.dumps, events: await plansOf(kiosks) },
-        { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S },
-      );
+      const verdict = check({ history, dumps: aftermath.dumps, events: await plansOf(kiosks) }, least);
       if (verdict.violations.length + verdict.tooLittle.length > 0) problems.push(formatVerdict(verdict));
       return { problems, figures: { ...verdict.figures } };
     },
@@ -165,27 +177,19 @@ function tooCalm(plan: readonly PlannedFault[], { done }: Nemesis, seconds: numb
   return count < least ? [`TOO LITTLE only ${count} faults were done, and ${least.toFixed(0)} are the least`] : [];
 }
 
-/** A cut of this length gives the majority time to elect a leader. */
-const LONG_CUT_MS = 2_500;
-
-/** Majorities that had this time but sold nothing. */
-function idleMajorities(history: readonly HistoryLine[]): readonly string[] {
-  return history
-    .filter((line): line is Isolation => line.type === 'isolation' && line.end - line.start >= LONG_CUT_MS)
-    .filter(
-      ({ kiosks, start, end }) =>
-        !history.some(
-          (line) =>
-            isAttempt(line) &&
-            !kiosks.includes(line.kiosk) &&
-            line.call.op === 'buy' &&
-            line.outcome.kind === 'ok' &&
-            line.start > start &&
-            line.end < end,
-        ),
-    )
-    .map(
-      ({ kiosks, start, end }) =>
-        `while kiosks ${kiosks.join(', ')} were cut off, for ${(end - start).toFixed(0)} ms from ${start.toFixed(0)} ms on, the others sold nothing`,
-    );
+/**
+ * Makes one cut after the other. Each lasts at least its planned time, and until the majority has sold. That can take seconds: TCP doubles
+ * its retransmission timeout during a cut, so links within the majority may still be silent from the cuts before.
+ */
+async function runCuts(stage: Stage, plan: readonly PlannedFault[]): Promise<void> {
+  for (const { fault, lastsMs } of plan) {
+    invariant(fault.kind === 'cut-off', 'a plan of cuts has another fault');
+    await pause(CALM_AFTER_CUT_MS);
+    await stage.nemesis.during(fault, async () => {
+      const start = now();
+      await pause(lastsMs);
+      await until(stage, 'the majority has sold', () => hasMajoritySold(stage.history, fault.side, start));
+    });
+    if (stage.nemesis.problems.length > 0) return;
+  }
 }

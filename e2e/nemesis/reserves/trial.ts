@@ -1,4 +1,3 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
@@ -7,7 +6,7 @@ import type { ShowAttempt } from '../history';
 import { drawPlan, type Means, type PlannedFault, plannedWords } from '../plan';
 import { now } from '../recorder';
 import { violationLines } from '../report';
-import type { Stage, Trial } from '../trial';
+import { type Stage, type Trial, until } from '../trial';
 import { check, soldAlone } from './checker';
 import { Client, RESERVED } from './clients';
 
@@ -20,8 +19,6 @@ const DRAIN_MS = 300;
 const DISTURBED = 0.5;
 /** Other faults begin within this time after a cut. It includes the report, which is due after two seconds. */
 const DISTURBED_MS = 3_000;
-const WAIT_MS = 60_000;
-const LOOK_MS = 100;
 /** Few enough for one buy, and enough for a reserve at every kiosk. */
 const LAST_TICKETS = 90;
 /** More slots than it takes to sell all reserves. */
@@ -165,20 +162,4 @@ async function showAll(stage: Stage): Promise<number> {
     return shown.every((state) => state?.confirmed && state.applied === shown[0]?.applied);
   });
   return left;
-}
-
-async function until({ operator }: Stage, what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  const deadline = now() + WAIT_MS;
-  while (!(await holds())) {
-    if (now() > deadline) {
-      const states = (await operator.statuses()).map(({ kiosk, applied, notSelling, reserve }) => ({
-        kiosk,
-        applied,
-        notSelling,
-        reserve,
-      }));
-      throw new Error(`timeout after ${WAIT_MS} ms of waiting until ${what}: ${JSON.stringify(states)}`);
-    }
-    await pause(LOOK_MS);
-  }
 }

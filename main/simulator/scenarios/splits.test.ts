@@ -27,10 +27,11 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       site.split(left, right, index % 2 === 0);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
-      site.run(3_000);
+      site.run(1_500);
       const [few, many] = left.length < half ? [left, right] : [right, left];
-      minority(site, few, asked);
       for (const sale of asked) if (many.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      site.run(1_500);
+      minority(site, few, asked);
       site.heal();
       for (const sale of asked) ended(site, sale);
       settled(site);
@@ -38,13 +39,16 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
     }
   });
 
-  it('in one direction: nothing is sold twice, and every request is sold once it heals', () => {
+  it('in one direction: a majority sells, nothing is sold twice, and every request is sold once it heals', () => {
     for (const [index, { left, right }] of splits(n).entries()) {
       const site = opened(index + 1, { founders: n });
       for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
-      site.run(3_000);
+      site.run(1_500);
+      const many = left.length < half ? right : left;
+      for (const sale of asked) if (many.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
+      site.run(1_500);
       site.heal();
       for (const sale of asked) ended(site, sale);
       settled(site);
