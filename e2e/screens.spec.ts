@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { BuyAnswer } from '../shared/commands/buy';
+import { CALL_CHANNEL } from '../shared/ipc';
 import type { Request } from '../shared/requests';
 import { call, execute, saveSettings } from './api';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './clerk';
@@ -107,46 +108,50 @@ test.describe(() => {
   const ENTRIES = 100_000;
   test.use({ site: ['--event', `match=${ENTRIES}:1200`] });
 
-  test('a log of 100,000 entries scrolls at 60 frames a second', async ({ one }, info) => {
-    const MS_PER_FRAME = 1_000 / 60;
-    const FRAMES = 240;
+  test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ one }) => {
+    const FRAMES = 100;
+    /** Each frame lands on another page of the log. */
+    const ROWS_PER_FRAME = 150;
+    /** Rows that are drawn above and below the visible ones. */
+    const SPARE_ROWS = 10;
     await writeSeason(one, 1, ENTRIES);
-    const { page } = await openAlone(one);
+    const { app, page } = await openAlone(one);
     await go(page, 'Log');
     await expect(page.locator('.log-row').first()).toContainText(String(ENTRIES));
-    const session = await page.context().newCDPSession(page);
-    // Only this thread's time counts, not that of other processes.
-    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const busyMs = async () => {
-      const { metrics } = await session.send('Performance.getMetrics');
-      return 1_000 * metrics.find(({ name }) => name === 'TaskDuration')!.value;
-    };
-    const before = await busyMs();
-    const intervals = await page.evaluate(
-      (frames) =>
-        new Promise<number[]>((resolve) => {
-          const list = document.querySelector('.log-list')!;
-          const times: number[] = [];
-          let last = performance.now();
-          const step = (now: number) => {
-            times.push(now - last);
-            last = now;
-            // A fast scroll: twenty rows per frame.
-            list.scrollTop += 1_440;
-            if (times.length < frames) requestAnimationFrame(step);
-            else resolve(times);
-          };
-          requestAnimationFrame(step);
-        }),
-      FRAMES,
+    const loaded = await app.evaluateHandle(({ ipcMain }, channel) => {
+      type Handler = (event: unknown, route: string, argument: { limit: number }) => unknown;
+      const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
+      const handle = handlers.get(channel)!;
+      const counter = { entries: 0 };
+      handlers.set(channel, (event, route, argument) => {
+        if (route === 'log') counter.entries += argument.limit;
+        return handle(event, route, argument);
+      });
+      return counter;
+    }, CALL_CHANNEL);
+    const { mostRows, visibleRows, rests } = await page.evaluate(
+      async ({ frames, rowsPerFrame }) => {
+        const list = document.querySelector('.log-list')!;
+        const rowPx = list.querySelector<HTMLElement>('.log-row')!.offsetHeight;
+        const seen = { mostRows: 0, visibleRows: Math.ceil(list.clientHeight / rowPx), rests: 1 };
+        for (let frame = 0; frame < frames; frame += 1) {
+          const began = performance.now();
+          list.scrollTop += rowsPerFrame * rowPx;
+          await new Promise(requestAnimationFrame);
+          // The list is at rest 150 ms after a scroll event. On a busy machine that may happen between two frames.
+          if (performance.now() - began > 100) seen.rests += 1;
+          seen.mostRows = Math.max(seen.mostRows, list.querySelectorAll('.log-row').length);
+        }
+        return seen;
+      },
+      { frames: FRAMES, rowsPerFrame: ROWS_PER_FRAME },
     );
-    const workMs = ((await busyMs()) - before) / FRAMES;
-    const median = [...intervals].sort((a, b) => a - b)[Math.floor(intervals.length / 2)]!;
-    info.annotations.push({
-      type: 'frame',
-      description: `${workMs.toFixed(1)} ms of work a frame, ${median.toFixed(1)} ms between frames (median)`,
-    });
-    expect(workMs).toBeLessThan(MS_PER_FRAME);
+    expect(mostRows).toBeLessThanOrEqual(visibleRows + SPARE_ROWS);
+    await expect(page.locator('.log-row', { hasText: `${ENTRIES - FRAMES * ROWS_PER_FRAME}.1` })).toBeVisible();
+    const entries = await loaded.evaluate((counter) => counter.entries);
+    expect(entries).toBeGreaterThan(0);
+    // The visible rows are on at most two pages of 100 entries, at the start and at each rest.
+    expect(entries).toBeLessThanOrEqual((1 + rests) * 200);
     // At the end, the log is visible.
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();

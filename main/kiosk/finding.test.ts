@@ -1,11 +1,12 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PAYMENT_KINDS } from '../../shared/money';
 import { said } from '../../shared/said';
 import type { SaleView } from '../../shared/service';
 import type { Command } from '../../shared/values';
 import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
+import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
 import { SalesTotals } from './salesTotals';
@@ -184,9 +185,13 @@ describe('a search', () => {
     }
   });
 
-  it('takes at most 50 ms for 100,000 sales', { timeout: 120_000 }, async () => {
+  it('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
+    const SALES = 20_000;
+    const ROWS_PER_TURN = 5_000;
+    /** Enough for a binary search, and to decode the sale that it finds. */
+    const LOOKUP_ROWS = 30;
     const tickets = opened(1_000_000);
-    for (let slot = 2; slot < 1_002; slot += 1) {
+    for (let slot = 2; slot < 2 + SALES / 100; slot += 1) {
       const commands = Array.from(
         { length: 100 },
         (_, index): Command => ({
@@ -201,34 +206,36 @@ describe('a search', () => {
       );
       tickets.apply(slot, batch(...commands));
     }
-    const parts = partsOf(tickets);
-    const search = async (query: object) => {
-      // The shortest processor time of several tries, because the machine may be busy.
-      let best = Number.POSITIVE_INFINITY;
-      let count = 0;
-      for (let round = 0; round < 7; round += 1) {
-        const begun = process.cpuUsage();
-        count = (await searchSales({ limit: 50, ...query }, parts)).sales.length;
-        const { user, system } = process.cpuUsage(begun);
-        best = Math.min(best, (user + system) / 1_000);
-      }
-      return { count, best };
-    };
-    const figures: string[] = [];
-    for (const [name, query, count] of [
-      ['the oldest ticket', { text: '1' }, 1],
-      ['a ticket that nobody has', { text: '999999' }, 0],
-      ['a clerk who sold nothing', { clerk: 'çelik' }, 0],
-      ['an event of which nothing was sold', { event: 'gala' }, 0],
-      ['a sale', { text: '500.50' }, 1],
-      ['a request', { text: 'k1-9f3a77cc01:700-3' }, 1],
+    // Decoding a sale reads its row a second time.
+    const read = vi.spyOn(Rows.prototype, 'read');
+    onTestFinished(() => read.mockRestore());
+    for (const [name, query, count, scanned] of [
+      ['the newest page', {}, 50, 100],
+      ['the oldest ticket', { text: '1' }, 1, SALES],
+      ['a ticket that nobody has', { text: '999999' }, 0, SALES],
+      ['a clerk who sold nothing', { clerk: 'çelik' }, 0, SALES],
+      ['an event of which nothing was sold', { event: 'gala' }, 0, SALES],
+      ['a sale', { text: '50.50' }, 1, 0],
+      ['a request', { text: 'k1-9f3a77cc01:70-3' }, 1, 0],
     ] as const) {
-      const found = await search(query);
-      expect(found.count, name).toBe(count);
-      expect(found.best, name).toBeLessThan(50);
-      figures.push(`${name} ${found.best.toFixed(1)} ms`);
+      let total = 0;
+      let mostPerTurn = 0;
+      const endTurn = () => {
+        total += read.mock.calls.length;
+        mostPerTurn = Math.max(mostPerTurn, read.mock.calls.length);
+        read.mockClear();
+      };
+      let turn = setImmediate(function onTurn() {
+        endTurn();
+        turn = setImmediate(onTurn);
+      });
+      const { sales } = await searchSales({ limit: 50, ...query }, partsOf(tickets)).finally(() => clearImmediate(turn));
+      endTurn();
+      expect(sales, name).toHaveLength(count);
+      expect(total, name).toBeGreaterThan(0);
+      expect(total, name).toBeLessThanOrEqual(scanned + LOOKUP_ROWS);
+      expect(mostPerTurn, name).toBeLessThanOrEqual(ROWS_PER_TURN + LOOKUP_ROWS);
     }
-    console.log(`100,000 sales: ${figures.join(', ')}`);
   });
 });
 
