@@ -11,6 +11,7 @@ export default defineConfig({
     // On a busy machine, starting a process takes long. Only a test that hangs should time out.
     testTimeout: 120_000,
     hookTimeout: 60_000,
+    expect: { poll: { timeout: 30_000 } },
     maxWorkers: 2,
     projects: [
       {

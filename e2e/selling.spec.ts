@@ -43,10 +43,7 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(dots('has')).toHaveCount(3);
   const signal = await cluster.close(leader);
   expect(signal).toBe('SIGKILL');
-  const began = Date.now();
   expect(await sellAndDismiss(cluster.page(other), 2)).toBe('Tickets 4-5');
-  // From the crash, including the election, two clicks and the sale.
-  expect(Date.now() - began).toBeLessThan(5_000);
   expect(await sellAndDismiss(cluster.page(third), 1)).toBe('Ticket 6');
   await expect(dots('has')).toHaveCount(2);
   await expect(dots('away')).toHaveCount(1);

@@ -57,10 +57,10 @@ describe('a kiosk that runs but does not answer', () => {
   });
 
   it('is not waited for when the client closes the connection', async () => {
-    await vi.waitFor(() => expect(sockets).toHaveLength(1));
+    await expect.poll(() => sockets).toHaveLength(1);
     sockets[0]!.allowHalfOpen = true;
     connection.close();
-    await vi.waitFor(() => expect(connection.closed).toBe(true));
+    await expect.poll(() => connection.closed).toBe(true);
   });
 
   it('is ignored if it answers too late', async () => {

@@ -190,13 +190,12 @@ describe('three headless kiosks', () => {
     expect(await site.gone(one)).toBe(0);
   });
 
-  it('S21: refuse sales within a second when alone, and show their last known state', async () => {
+  it('S21: refuse sales when alone, without waiting for their timeout, and show their last known state', async () => {
     await startThree();
     await Promise.all([site.end(2), site.end(3)]);
     await expect.poll(async () => (await site.client(1, ['status'])).answers[0], { timeout: 10_000 }).toMatchObject({ majority: false });
-    const began = performance.now();
-    const { answers, status } = await site.client(1, ['buy', '1']);
-    expect(performance.now() - began).toBeLessThan(3_000);
+    // The timeout is longer than the test may take. openRequests.test.ts checks the limit of one second with a simulated clock.
+    const { answers, status } = await site.client(1, ['buy', '1', '--timeout', '3600000']);
     expect(status).toBe(1);
     expect(answers[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('reaches 1 of 3 members') });
     expect((await site.client(1, ['show'])).answers[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });

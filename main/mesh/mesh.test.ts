@@ -5,7 +5,7 @@ import type { Message } from '../../shared/messages';
 import { said } from '../../shared/said';
 import { at, makeBundles, request, type Station, Workshop } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
-import { CLOSE_GRACE_MS, HIGHER_WAITS_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
+import { HIGHER_WAITS_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
 const shop = new Workshop();
@@ -111,7 +111,8 @@ describe('links', () => {
     const cutAt = performance.now();
     cable.cut();
     await Promise.all([one.linked('-2'), two.linked('-1')]);
-    expect(performance.now() - cutAt).toBeLessThan(PING_INTERVAL_MS);
+    // This takes milliseconds. The heartbeat could not have noticed it before its timeout.
+    expect(performance.now() - cutAt).toBeLessThan(PING_TIMEOUT_MS);
     await Promise.all([one.linked('+2', '-2', '+2'), two.linked('+1', '-1', '+1')]);
     two.mesh.send(1, request(7));
     await one.received(1);
@@ -284,7 +285,8 @@ describe('start and end', () => {
     cable.hold();
     const from = performance.now();
     await two.mesh.close();
-    expect(performance.now() - from).toBeLessThan(CLOSE_GRACE_MS + PING_INTERVAL_MS);
+    // Neither the heartbeat nor the WebSocket's own limit of 30 s could have ended the link by then.
+    expect(performance.now() - from).toBeLessThan(PING_TIMEOUT_MS);
   });
 
   it('leaves nothing open after a failed start', async () => {

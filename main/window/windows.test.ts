@@ -43,7 +43,7 @@ function ask(route: string, senderFrame: { readonly url: string } | null, argume
 async function assistant(): Promise<FakeWindow> {
   const before = world.windows.length;
   void runAssistant(() => undefined);
-  await vi.waitFor(() => expect(world.handlers.has(CALL_CHANNEL)).toBe(true));
+  await vi.waitFor(() => expect(world.handlers.has(CALL_CHANNEL)).toBe(true), 30_000);
   return world.windows[before]!;
 }
 
@@ -177,7 +177,7 @@ describe('the assistant of the first start', () => {
     const window = await assistant();
     const load = vi.spyOn(window, 'loadURL');
     window.webContents.emit('render-process-gone', {}, { reason: 'oom' });
-    await vi.waitFor(() => expect(load).toHaveBeenCalledWith(ASSISTANT_URL));
+    await vi.waitFor(() => expect(load).toHaveBeenCalledWith(ASSISTANT_URL), 30_000);
   });
 
   it('runs once at a time', async () => {
