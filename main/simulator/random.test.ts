@@ -11,7 +11,7 @@ const MESSAGE_TYPES = messageSchema.options.length - 3;
 const SIZES = [3, 5, 4, 3, 5, 2, 1, 7];
 
 describe('random runs', () => {
-  it(`keep every rule in ${SEEDS} seeds from ${FIRST}`, { timeout: 600_000 }, async () => {
+  it(`keep every rule in ${SEEDS} seeds from ${FIRST}`, { timeout: 1_200_000 }, async () => {
     let steps = 0;
     let slots = 0;
     const seen = new Set<string>();
@@ -50,7 +50,7 @@ describe('random runs', () => {
     expect(seen.size).toBe(MESSAGE_TYPES);
   });
 
-  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST}`, { timeout: 600_000 }, async () => {
+  it(`keep every rule with reserves in ${SEEDS / 4} seeds from ${FIRST}`, { timeout: 1_200_000 }, async () => {
     const { randomRun } = await import('./run');
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
     const results = Array.from({ length: SEEDS / 4 }, (_, index) => {

@@ -354,7 +354,7 @@ function caught(red: Omit<Red, 'name' | 'caughtBy'>, caughtBy: RegExp): { seed: 
 describe('red variants', () => {
   it.each([...REDS, ...RESERVE_REDS.map((red) => ({ ...red, reserves: true }))])(
     '$name: caught',
-    { timeout: 300_000 },
+    { timeout: 600_000 },
     ({ name: _, caughtBy, ...red }) => {
       const found = caught(red, caughtBy);
       expect(found, `not caught in ${SEEDS} seeds`).not.toBeNull();

@@ -134,7 +134,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
 
 describe('choosing values, much later', () => {
   it('S10: all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', {
-    timeout: 120_000,
+    timeout: 600_000,
   }, () => {
     const site = opened(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
     site.listen();

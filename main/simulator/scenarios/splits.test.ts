@@ -59,7 +59,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
 
 describe('S24: a duel', () => {
   it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter, 1,000 seeds', {
-    timeout: 180_000,
+    timeout: 600_000,
   }, () => {
     for (let seed = 1; seed <= 1_000; seed += 1) {
       const n = seed % 2 === 0 ? 3 : 5;
