@@ -31,7 +31,7 @@ const LEAST_SOLD_PER_S = 3;
 const LEAST_SHOWS_PER_S = 1;
 const LEAST_FAULTS_PER_S = 0.3;
 /** A slow machine repeats the planned faults until it has reached these numbers, in at most this many rounds. */
-const ROUNDS_MAX = 4;
+const ROUNDS_MAX = 8;
 
 /** The kind of run. */
 export type Course =

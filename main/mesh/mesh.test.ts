@@ -38,13 +38,15 @@ describe('links', () => {
     expect(two.messages).toEqual(sent);
   });
 
-  it('form one link when two kiosks dial each other at the same moment', { timeout: 60_000 }, async () => {
+  it('form one link when two kiosks dial each other at the same moment', async () => {
     const pairs = await Promise.all(
       Array.from({ length: 24 }, async () => [await shop.mesh(1, bundles[0]), await shop.mesh(2, bundles[1])] as const),
     );
     // The higher id waits before it dials. Over the pairs, the lower one's call comes before, during and after the other.
     await Promise.all(
       pairs.map(async ([one, two], index) => {
+        // At most six pairs dial at once. On a busy machine, more handshakes would all run into their timeout.
+        await pairs[index - 6]?.[0].linked('+2');
         // Two addresses each way, so up to four calls cross.
         const ways = async (kiosk: number, station: Station) => [at(kiosk, station), (await shop.cable(station.mesh.port)).at(kiosk)];
         const [toOne, toTwo] = [await ways(1, one), await ways(2, two)];
@@ -56,7 +58,7 @@ describe('links', () => {
     );
     const connections = ({ mesh }: Station) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
     for (const [one, two] of pairs) {
-      await expect.poll(() => connections(one) + connections(two), { timeout: 10_000 }).toBe(1);
+      await expect.poll(() => connections(one) + connections(two)).toBe(1);
       expect([one.mesh.send(2, request(1)), two.mesh.send(1, request(1))]).toEqual([true, true]);
       await Promise.all([one.received(1), two.received(1)]);
       expect([one.links, two.links, one.refusals, two.refusals]).toEqual([['+2'], ['+1'], [], []]);

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { placeAtFreePorts } from '../../../scripts/ports.mjs';
 import type { Answer } from '../../../shared/answers';
@@ -12,6 +13,7 @@ import type { Request } from '../../../shared/requests';
 import type { SiteFile } from '../../../shared/site';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
+import { DISK_SILENT_MS } from '../timing';
 
 const PROGRAMS = path.resolve(import.meta.dirname, '../../../out/main');
 const execute = promisify(execFile);
@@ -105,12 +107,13 @@ export class Processes {
     }
   }
 
-  /** Repeats a request while the kiosks choose a leader. @throws if it is refused */
+  /** Repeats a request while the kiosks choose a leader or a write is slow. @throws if it is refused */
   async insist<A extends GoodAnswer>(kiosk: number, request: Request): Promise<A> {
     for (let tries = 1; ; tries += 1) {
       const answer = await this.ask(kiosk, request);
       if (answer.ok) return answer as A;
-      if (tries === TRIES || (answer.reason !== 'no_majority' && answer.reason !== 'timeout'))
+      if (tries < TRIES && answer.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
+      else if (tries === TRIES || (answer.reason !== 'no_majority' && answer.reason !== 'timeout'))
         throw new Error(`${JSON.stringify(request)} at kiosk ${kiosk}: ${answer.message}`);
     }
   }
