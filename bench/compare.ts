@@ -1,5 +1,7 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DEFAULT_SETTINGS } from '../shared/constants';
 import { ROOT } from './app';
 import { Etcd } from './etcd';
 import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
@@ -14,6 +16,7 @@ const KIOSKS = 3;
 /** The pause before a leader is killed or paused. */
 const REST_MS = 500;
 const BETWEEN_TAPS_MS = 200;
+const LAST_PRINT_MS = 2_000;
 
 /** Starts three kiosks and three nodes of etcd. */
 async function startClusters(folder: string): Promise<readonly Cluster[]> {
@@ -97,21 +100,36 @@ export async function outage(folder: string, { rounds, seconds }: Options): Prom
 }
 
 /** Measures the processor time of a kiosk while its site prints one sale per second, next to the baseline if there is one. */
-export async function evening(folder: string, { passes, seconds, baseline }: Options): Promise<Row[]> {
+export async function evening(folder: string, options: Options): Promise<Row[]> {
+  // An installed kiosk prints at once unless it is set up otherwise. The demo shows the print dialog.
+  return [
+    ...(await measureEvening(path.join(folder, 'a'), options, true)),
+    ...(await measureEvening(path.join(folder, 'b'), options, false)),
+  ];
+}
+
+async function measureEvening(folder: string, { passes, seconds, baseline }: Options, printsAtOnce: boolean): Promise<Row[]> {
+  const serve = (page: Page) => (printsAtOnce ? page.sell(BETWEEN_TAPS_MS) : page.sellAndPrint(BETWEEN_TAPS_MS));
   const warmUpSales = 2;
   const sites: { site: Site; pages: Page[] }[] = [];
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
+    for (const kiosk of site.nodes) {
+      // Every version reads this file.
+      mkdirSync(site.dataFolder(kiosk));
+      writeFileSync(path.join(site.dataFolder(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
+    }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
-    await sellInTurns(pages, warmUpSales);
+    await sellInTurns(pages, warmUpSales, serve);
     sites.push({ site, pages });
   }
   const sales = KIOSKS * seconds;
   const results = await takeTurns(sites, passes, async ({ site, pages }) => {
     const [used, start] = [measureNodes(site), performance.now()];
-    await sellInTurns(pages, seconds);
+    await sellInTurns(pages, seconds, serve);
     return { perSecond: (1_000 * sales) / (performance.now() - start), used: used() };
   });
+  await sleep(LAST_PRINT_MS);
   for (const { site } of sites) {
     for (const kiosk of site.nodes) site.assertPrinted(kiosk, warmUpSales + passes * seconds);
     await site.kill();
@@ -123,21 +141,25 @@ export async function evening(folder: string, { passes, seconds, baseline }: Opt
     ...samples(({ used }) => sum(used.map((kiosk) => kiosk[type])) / KIOSKS / sales),
   });
   return [
-    { what: 'evening, processor time of a kiosk', ...time('total'), ...(baseline === undefined ? {} : { atMost: 1 / 3 }) },
+    {
+      what: `evening, ${printsAtOnce ? 'printing at once' : 'with the print dialog'}: processor time of a kiosk`,
+      ...time('total'),
+      ...(baseline === undefined ? {} : { atMost: 1 / 3 }),
+    },
     ...PROCESS_TYPES.map((type) => ({ what: `  of which ${type}`, ...time(type) })),
-    { what: 'evening, printed sales of the site', unit: '/s', ...samples((pass) => pass.perSecond) },
+    { what: '  printed sales of the site', unit: '/s', ...samples((pass) => pass.perSecond) },
   ];
 }
 
 /** Begins a sale every second, in one window after another. */
-async function sellInTurns(pages: readonly Page[], salesPerPage: number): Promise<void> {
+async function sellInTurns(pages: readonly Page[], salesPerPage: number, serve: (page: Page) => Promise<void>): Promise<void> {
   const start = performance.now();
   const untilSecond = (second: number) => sleep(Math.max(0, start + 1_000 * second - performance.now()));
   await Promise.all(
     pages.map(async (page, index) => {
       for (let sale = 0; sale < salesPerPage; sale += 1) {
         await untilSecond(sale * pages.length + index);
-        await page.sellAndPrint(BETWEEN_TAPS_MS);
+        await serve(page);
       }
     }),
   );

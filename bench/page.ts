@@ -65,11 +65,16 @@ export class Page {
       await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
   }
 
-  /** Sells and prints two tickets with a clerk's four taps. */
-  async sellAndPrint(pauseMs: number): Promise<void> {
+  /** Sells two tickets with two taps. */
+  async sell(pauseMs: number): Promise<void> {
     await this.tap('.key', '2');
     await sleep(pauseMs);
     await this.tap('.sell-button');
+  }
+
+  /** Sells two tickets, and prints them with two more taps in the dialog. */
+  async sellAndPrint(pauseMs: number): Promise<void> {
+    await this.sell(pauseMs);
     await sleep(pauseMs);
     await this.tap('dialog[open] .button-primary', 'Print');
     await sleep(pauseMs);
