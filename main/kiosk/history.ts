@@ -12,7 +12,7 @@ import { logEntryView } from './logEntryView';
 /** Page size for reading, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
 /** Entries are written to the archive this much later, many at a time. Until then the journal has them. */
-const WRITE_AFTER_MS = 10;
+const WRITE_AFTER_MS = 100;
 /** Entries hashed and written per turn of the event loop, so that a sale does not have to wait long. */
 const TURN_ENTRIES = 8;
 /** Most entries that wait for the archive. */

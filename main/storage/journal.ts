@@ -22,9 +22,6 @@ import { scan } from './line';
 export const JOURNAL_VERSION = 1;
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
-/** From this many records on, compiling the schema (4 ms) pays off. */
-const CODED_AFTER = 200;
-
 /** First record of each segment: the owner of the journal, and a summary of earlier segments. */
 const headSchema = z.strictObject({
   version: z.int(),
@@ -144,7 +141,7 @@ export class JournalReader {
   private takeHead(file: string, value: unknown): void {
     const version = (value as { version?: unknown } | undefined)?.version;
     if (version === undefined) throw this.damaged(file, 'does not begin with its head');
-    const parsed = headSchema.safeParse(value, { jitless: true });
+    const parsed = headSchema.safeParse(value);
     if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newer(file);
     const head = parsed.data;
     refuseForeign(this.owner, head.kiosk, head.uid);
@@ -167,7 +164,7 @@ export class JournalReader {
   }
 
   private takeRecord(file: string, value: unknown): void {
-    const parsed = journalRecordSchema.safeParse(value, { jitless: this.records.length < CODED_AFTER });
+    const parsed = journalRecordSchema.safeParse(value);
     if (!parsed.success) throw newer(file);
     this.records.push(parsed.data);
     this.summary.add(parsed.data);
