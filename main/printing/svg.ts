@@ -46,11 +46,11 @@ export function line(x1: number, y1: number, x2: number, y2: number, attributes 
 /** The QR code as one path, with its quiet zone. */
 export function qr(code: string, x: number, y: number, side: number): string {
   const { data, size } = encode(code, { ecc: 'M', border: 2 });
-  const cells: string[] = [];
-  for (const [row, cellsOfRow] of data.entries()) {
-    for (const [column, dark] of cellsOfRow.entries()) if (dark) cells.push(`M${column} ${row}h1v1h-1z`);
-  }
-  return `<g transform="translate(${x} ${y}) scale(${side / size})">${box(0, 0, size, size, `fill="${PAPER}"`)}<path d="${cells.join('')}" fill="${INK}" shape-rendering="crispEdges"/></g>`;
+  // Each run of dark modules in a row is one rectangle.
+  const runs = data.flatMap((modules, row) =>
+    [...modules.map(Number).join('').matchAll(/1+/g)].map(({ 0: run, index }) => `M${index} ${row}h${run.length}v1H${index}z`),
+  );
+  return `<g transform="translate(${x} ${y}) scale(${side / size})">${box(0, 0, size, size, `fill="${PAPER}"`)}<path d="${runs.join('')}" fill="${INK}" shape-rendering="crispEdges"/></g>`;
 }
 
 /** The greatest possible width of a text, in font sizes. */

@@ -50,7 +50,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const previews = useQuery({
     queryKey: ['tickets', view],
     queryFn: () => call('tickets', sale),
-    enabled: !isPending,
+    enabled: !isPending && stage !== 'under_way',
     staleTime: 'static',
     placeholderData: keepPreviousData,
   });
