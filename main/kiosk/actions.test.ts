@@ -140,3 +140,28 @@ it.each([
   expect(await outcome).toEqual(expected);
   await expect.poll(saved).toEqual([BUY]);
 });
+
+it('shows a cancellation only once it is on disk', async () => {
+  const { actions, inFlight } = start();
+  await inFlight(BUY);
+  vi.advanceTimersByTime(DELAYED_MS);
+  const sent = inFlight(CANCEL);
+  await Promise.resolve();
+  expect(actions.openCommand('c')).toBe(CANCEL);
+  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: false }]);
+  await sent;
+  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: true }]);
+});
+
+it('refuses a request that throws before it is saved, and frees its id', async () => {
+  const { actions, run } = start();
+  expect(await actions.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
+  expect(await run(PAY_OUT, () => DONE)).toBe(DONE);
+});
+
+it('retries a saved command whose attempts throw, because it may have been sent', async () => {
+  vi.useRealTimers();
+  const { run, resubmit } = start(DONE);
+  resubmit.mockRejectedValueOnce(new Error('bug'));
+  expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(DONE);
+});

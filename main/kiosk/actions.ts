@@ -4,7 +4,7 @@ import type { ActionsView } from '../../shared/actions';
 import { DELAYED_MS } from '../../shared/actions';
 import type { Answer, ProgressAnswer, Reason, Refusal } from '../../shared/answers';
 import type { RequestId } from '../../shared/commands/fields';
-import { type Said, said, say } from '../../shared/said';
+import { type Said, said, saidOf, say, wordsOf } from '../../shared/said';
 import { type Command, commandSchema } from '../../shared/values';
 import { writeDurably } from '../storage/files';
 import { contentsOf } from '../tickets';
@@ -19,7 +19,7 @@ const LOCAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'f
 
 type OnProgress = (progress: ProgressAnswer) => void;
 
-/** Submits a saved command again. `restored` means that an earlier process saved it. Never throws. */
+/** Submits a saved command again. `restored` means that an earlier process saved it. */
 export type Resubmit = (command: Command, restored: boolean, onProgress: OnProgress) => Promise<Answer>;
 
 interface Action {
@@ -29,6 +29,8 @@ interface Action {
   command: Command | null;
   /** The command belongs in the file: it has taken effect, or still may. */
   durable: boolean;
+  /** The first write of the command has not succeeded yet. */
+  unsaved?: boolean;
   delayed: boolean;
   progress: ProgressAnswer | null;
   response: Answer | null;
@@ -81,10 +83,11 @@ export class Actions extends EventEmitter<{ change: [] }> {
     if (action?.command !== null) return null;
     const refuse = refusing(action.op, command.requestId);
     if (this.repeatsOpenAction(command)) return refuse('no_majority', say('still_checking'));
-    Object.assign(action, { command, durable: true });
+    Object.assign(action, { command, durable: true, unsaved: true });
     setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
     const failure = await this.write();
     if (failure !== null) action.durable = false;
+    else action.unsaved = false;
     if (command.op === 'cancel') this.notify();
     return failure === null ? null : refuse('faulty', say('action_unsaved', failure));
   }
@@ -106,7 +109,8 @@ export class Actions extends EventEmitter<{ change: [] }> {
     const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
       // A cancellation appears as the state of its target.
       if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
-      return [{ command: commandView(command), response, progress, cancelling: this.findCancellation(id) !== undefined }];
+      const cancellation = this.findCancellation(id);
+      return [{ command: commandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
     });
     return { version: this.version, actions };
   }
@@ -115,7 +119,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressAnswer) => this.update(action, { progress, delayed: true });
-      const first = attempt === null ? null : await attempt(onProgress);
+      const first = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
       const response = await this.complete(action, first, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
       else this.update(action, { response });
@@ -142,10 +146,20 @@ export class Actions extends EventEmitter<{ change: [] }> {
       if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
-      response = await this.resubmit(command, first === null, onProgress);
+      response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, first === null, onProgress));
       // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
       if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...say('outcome_forgotten') };
       if (!isFinal(response)) await pause;
+    }
+  }
+
+  /** Makes one attempt, and never throws. A saved command may have been sent before an error, so that counts as a timeout. */
+  private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Answer>): Promise<Answer> {
+    try {
+      return await attempt();
+    } catch (error) {
+      this.log(`${action.op} ${id} failed: ${String(error)}`);
+      return refusing(action.op, id)(action.durable ? 'timeout' : 'faulty', wordsOf(saidOf(error)));
     }
   }
 
