@@ -228,6 +228,8 @@ export const ENGLISH = {
   being_cancelled: (sale: string) => `sale ${sale} is being cancelled at this kiosk, so it can't be printed; wait for the result`,
   other_site: (own: string, site: string) => `this is a kiosk of site ${own}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
+  recover_removed: () =>
+    'this kiosk was removed, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], away: readonly KioskId[]) =>
     `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events

@@ -167,6 +167,7 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
     expect(await typed(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await status(3)).toMatchObject({ role: 'removed' });
+    expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
 
     await start(1, 2);
     await site.insist(1, { op: 'add_kiosk', kiosk: 3 });

@@ -258,6 +258,8 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
     `der Verkauf ${sale} wird an diesem Kiosk gerade abgebrochen und lässt sich nicht drucken; das Ergebnis abwarten`,
   other_site: (own, site) => `dieser Kiosk gehört zum Standort ${own}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
   no_log: () => 'dieser Kiosk hat noch kein Protokoll zum Wiederherstellen; mit einem anderen Kiosk verbinden',
+  recover_removed: () =>
+    'dieser Kiosk wurde entfernt und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
   recover_asks: (site, events, away) =>

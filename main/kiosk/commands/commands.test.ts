@@ -20,6 +20,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
     tickets: () => ({ events: () => events, programme: new Programme() }),
     problem: () => null,
     replica: () => replica,
+    view: () => ({ role: 'follower' }),
     recover: (heldBack: unknown) => void recovered.push(heldBack),
   };
   return { commands: new Commands(parts as unknown as KioskParts), recovered };

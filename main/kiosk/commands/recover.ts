@@ -5,7 +5,7 @@ import { say, type Words, wordsOf } from '../../../shared/said';
 import { unknownEvent } from '../../tickets';
 import type { KioskParts } from './parts';
 
-/** Recovers a site that has lost its majority. Refused while a majority is reached. */
+/** Recovers a site that has lost its majority. Refused while a majority is reached, and at a removed kiosk. */
 export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, parts: KioskParts): Answer {
   const refuse = (reason: Refusal['reason'], words: Words): Refusal => ({ ok: false, op: 'recover', reason, ...words });
   const problem = parts.problem();
@@ -13,6 +13,8 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, p
   const replica = parts.replica();
   if (site !== parts.site) return refuse('bad_request', say('other_site', parts.site, site));
   if (replica.members.length === 0) return refuse('not_allowed', say('no_log'));
+  // A removed kiosk never reaches a majority, even while the members go on selling.
+  if (parts.view().role === 'removed') return refuse('not_allowed', say('recover_removed'));
   if (replica.majority || replica.selling) return refuse('not_allowed', say('nothing_to_recover'));
   // The log can't be recovered while a snapshot replaces it.
   if (replica.fetching !== null) return refuse('not_allowed', say('recover_while_fetching'));
