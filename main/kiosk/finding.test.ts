@@ -9,6 +9,7 @@ import { batch, event, founding } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
+import { Reports } from './reports';
 import { SalesTotals } from './salesTotals';
 import { searchSales } from './search';
 
@@ -441,6 +442,23 @@ describe('reports', () => {
     const parts = exportParts(play(Array.from({ length: 450 }, (_, at) => ({ ...base, at }))));
     expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).rows).toBe(450);
     expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', parts)).rows).toBe(10);
+  });
+
+  it('contain each offline sale that matches the search once, before the sales of the log', async () => {
+    const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
+    const tickets = play(Array.from({ length: 250 }, (_, at) => ({ ...base, at })));
+    const reports = new Reports({
+      ...partsOf(tickets),
+      unreported: () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true }],
+      history: { range: async () => [] },
+      salesTotals: totalsOf(() => tickets),
+      site: 'ucsb',
+      locality: () => tickets.locality!,
+    });
+    const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
+    expect(rows).toBe(251);
+    expect(text.split('\r\n')[1]).toContain('offline');
+    expect((await reports.exportCsv({ what: 'sales', query: { to: 999 } }, 'en')).text).not.toContain('offline');
   });
 
   it('are CSV tables', async () => {
