@@ -95,6 +95,27 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await execute(page, { op: 'buy', items: [{ n: 3 }] });
   await countAndClose(page, 3_600);
   await expect(page.getByTestId('shift-report')).toContainText('Cash sales$36.00');
+  // The clerk's next shift is opened and closed elsewhere.
+  await one.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 700 } });
+  await expect(page.getByTestId('shift-report')).toContainText('X report');
+  await page.getByRole('button', { name: 'Count and close' }).click();
+  await one.ask(1, { op: 'shift', clerk: 'ann', action: { kind: 'close', counted: 700 } });
+  await expect(page.getByRole('dialog')).toContainText('This shift has been closed');
+  await page.keyboard.press('Escape');
+
+  // The chosen approver loses the permission while the dialog is open.
+  await one.ask(1, { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', pin: '2222', permissions: ['void'] } });
+  await openShift(page, 5_000);
+  await go(page, 'Sales');
+  await page.getByTestId('sales').getByRole('button').first().click();
+  for (const name of ['Refund', 'Wrong tickets', 'Refund the sale']) await page.getByRole('button', { name, exact: true }).click();
+  await expect(page.getByLabel('Approved by')).toHaveValue('maria');
+  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'maria', permissions: ['clerks'] } });
+  await expect(page.getByLabel('Approved by')).toHaveValue('bob');
+  await page.getByRole('dialog').last().getByLabel('PIN').fill('2222');
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
+
   await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['admit'] } });
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Gate']);
   await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');

@@ -22,7 +22,8 @@ interface ApprovalDialogProps {
 /** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
 export function ApprovalDialog({ request, needs, words = messages.approval, onEnd }: ApprovalDialogProps) {
   const approvers = useRoute('view').data!.desk.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
-  const [clerk, setClerk] = useState(approvers[0]?.id ?? '');
+  const [chosen, setChosen] = useState('');
+  const clerk = (approvers.find(({ id }) => id === chosen) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
   const [said, setSaid] = useState<Fault | null>(null);
@@ -54,7 +55,7 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
               <p>{words.text}</p>
               <label className="field">
                 <span>{messages.approval.who}</span>
-                <select value={clerk} onChange={(change) => setClerk(change.target.value)}>
+                <select value={clerk} onChange={(change) => setChosen(change.target.value)}>
                   {approvers.map(({ id, name }) => (
                     <option key={id} value={id}>
                       {name}

@@ -134,6 +134,7 @@ export const officeDe: Texts<typeof officeEn> = {
       done: 'Schicht schließen',
       differs: 'Der Betrag weicht vom Sollbestand ab. Bitte erneut zählen. Eine geschlossene Schicht lässt sich nicht ändern.',
       again: 'Erneut zählen',
+      over: 'Diese Schicht wurde inzwischen geschlossen.',
       closeWith: (amount) => `Mit ${amount} schließen`,
     },
     steps: {

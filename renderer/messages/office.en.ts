@@ -132,6 +132,7 @@ export const officeEn = {
       done: 'Close the shift',
       differs: 'The count doesn’t match the expected amount. Please count again. A closed shift can’t be changed.',
       again: 'Count again',
+      over: 'This shift has been closed in the meantime.',
       closeWith: (amount: string) => `Close with ${amount}`,
     },
     steps: {

@@ -32,13 +32,15 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   const [differs, setDiffers] = useState(false);
   const counted = countedCents(pieces, counts ?? []);
   const { run, busy, fault, dialog } = useAction(onClose);
+  const isOver = shift.closed !== null && !busy;
+  const blocked = busy || isOver || counts === null;
   const close = async () => {
     const response = await run({ op: 'shift', action: { kind: 'close', counted, shift: shift.shift } });
     if (response?.ok) onDone();
   };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (busy || counts === null) return;
+    if (blocked) return;
     if (differs) setDiffers(false);
     else if (counted === shift.expected) void close();
     else setDiffers(true);
@@ -47,9 +49,9 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   if (isAlone(view) && counts === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : words.title} onClose={onClose}>
-      {differs ? (
+      {isOver || differs ? (
         <p className="count-text dialog-warning" role="status">
-          {words.differs}
+          {isOver ? words.over : words.differs}
         </p>
       ) : (
         <p className="count-text">
@@ -74,7 +76,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
           {messages.shift.counted} <strong>{money(counted, currency)}</strong>
         </p>
         {differs && (
-          <button type="button" className="button button-danger" disabled={busy} onClick={() => void close()}>
+          <button type="button" className="button button-danger" disabled={blocked} onClick={() => void close()}>
             {words.closeWith(money(counted, currency))}
           </button>
         )}
@@ -86,7 +88,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
           onClick={(click) => differs && click.detail > 1 && click.preventDefault()}
           form="count"
           className="button button-primary"
-          disabled={busy || counts === null}
+          disabled={blocked}
         >
           {differs ? words.again : words.done}
         </button>

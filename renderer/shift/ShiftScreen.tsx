@@ -24,8 +24,14 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const [counting, setCounting] = useState<ShiftView | null>(null);
   /** The shift that was just closed here, for its Z report. */
   const [closed, setClosed] = useState<number | null>(null);
-  const zReport =
-    useQuery({ ...routeQuery('shifts', { before: (closed ?? 0) + 1, limit: 1 }), enabled: closed !== null }).data?.[0] ?? null;
+  // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
+  const [newest, setNewest] = useState(desk.shift?.shift);
+  if (desk.shift !== null && desk.shift.shift !== newest) {
+    setNewest(desk.shift.shift);
+    setClosed(null);
+  }
+  const zReport = useShift(closed);
+  const counted = useShift(counting?.shift ?? null);
   const mayList = allows(desk, ['reports']);
   const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
   const [looked, setLooked] = useState<number | null>(null);
@@ -131,7 +137,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       {counting !== null && (
         <CountDialog
           // Sales may go on while the drawer is counted.
-          shift={counting.shift === desk.shift?.shift ? desk.shift : (listed(counting.shift) ?? counting)}
+          shift={counting.shift === desk.shift?.shift ? desk.shift : (counted ?? counting)}
           isOther={counting.shift !== desk.shift?.shift}
           view={view}
           onDone={() => {
@@ -144,4 +150,9 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       )}
     </div>
   );
+}
+
+/** Reads a shift, and keeps it up to date. Returns null for no number, and while loading. */
+function useShift(number: number | null): ShiftView | null {
+  return useQuery({ ...routeQuery('shifts', { before: (number ?? 0) + 1, limit: 1 }), enabled: number !== null }).data?.[0] ?? null;
 }
