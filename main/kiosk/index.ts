@@ -111,8 +111,6 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
-    // Load this code, half of the total, while the disk is busy.
-    void import('../mesh');
     store = await openStore({ folder, witnesses: witnessFolder(), kiosk: id, uid: site.uid, rejoin }, log);
     await options.onFolder(folder);
     for (const note of store.notes) log(note);

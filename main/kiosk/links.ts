@@ -6,7 +6,7 @@ import type { KioskSpec, SiteFile } from '../../shared/site';
 import type { Command, Value } from '../../shared/values';
 import { APP_VERSION } from '../../shared/version';
 import type { Engine, Event } from '../engine';
-import type { LinkRefusal, Mesh, MeshOptions } from '../mesh';
+import { type LinkRefusal, Mesh, type MeshOptions } from '../mesh';
 import { type Bundle, serialOf } from '../site/load';
 import { Addresses, listenHost } from './addresses';
 import { ChosenPrinters } from './chosenPrinters';
@@ -61,7 +61,6 @@ export class Links {
 
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
-    const { Mesh } = await import('../mesh');
     const { self, files, engine, salesGuard, fences, input, onChange, log } = this.ports;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
