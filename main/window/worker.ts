@@ -2,12 +2,13 @@ import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { OPERATOR } from '../../shared/clerks';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
-import { chosenPrinter } from '../../shared/printing';
+import { chosenPrinter, isOnItsWay } from '../../shared/printing';
 import { told } from '../../shared/said';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { limitShutdown } from '../kiosk/failStop';
 import type { Installation } from '../kiosk/installation';
-import type { DocumentPrinter } from '../printing';
+import { VIEW_MS } from '../kiosk/timing';
+import type { DocumentPrinter, PrintQueue } from '../printing';
 import { printFolder, Records, type SavedQueue } from '../printing/records';
 import { OpenSales } from './openSales';
 import { pageParts, setupPrinting, systemPrinting } from './printing';
@@ -112,7 +113,7 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
     return queue.add({ sale, clerk, tickets, ...queue.view().choice });
   });
   queue.subscribe((view) => kiosk.tellPrinter(chosenPrinter(view)));
-  queue.subscribe(() => void publisher.publish('printQueue'));
+  publishQueue(queue);
 
   const otherRoutes = runningRoutes({
     kiosk,
@@ -130,6 +131,23 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.actions.on('change', () => void publisher.publish('actions')).restore();
   kiosk.session.open();
+}
+
+/** Tells the page at once when a job begins or ends. The steps between usually pass too quickly to be read. */
+function publishQueue(queue: PrintQueue): void {
+  let inFlight = 0;
+  let timer: NodeJS.Timeout | undefined;
+  const publish = () => {
+    clearTimeout(timer);
+    timer = undefined;
+    void publisher.publish('printQueue');
+  };
+  queue.subscribe(({ jobs }) => {
+    const before = inFlight;
+    inFlight = jobs.filter(isOnItsWay).length;
+    if (inFlight === 0 || inFlight !== before) publish();
+    else timer ??= setTimeout(publish, VIEW_MS);
+  });
 }
 
 /** The main thread has logged the cause. */

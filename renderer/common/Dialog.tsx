@@ -4,6 +4,7 @@ import { useLayoutEffect } from './effects';
 
 interface DialogProps {
   readonly title: string;
+  readonly className?: string;
   /** Nothing is left to decide, so a touch beside the dialog closes it and presses the button there. */
   readonly finished?: boolean;
   readonly onClose: () => void;
@@ -11,7 +12,7 @@ interface DialogProps {
 }
 
 /** A modal dialog. The browser keeps the focus inside, Escape closes it, and the focus returns to where it was. */
-export function Dialog({ title, finished = false, onClose, children }: DialogProps) {
+export function Dialog({ title, className = '', finished = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const heading = useId();
   // Close it before it is removed from the page; otherwise the focus does not return.
@@ -35,7 +36,14 @@ export function Dialog({ title, finished = false, onClose, children }: DialogPro
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
-    <dialog data-finished={finished} onClick={touched} ref={ref} className="dialog" aria-labelledby={heading} onClose={closed}>
+    <dialog
+      data-finished={finished}
+      onClick={touched}
+      ref={ref}
+      className={`dialog ${className}`}
+      aria-labelledby={heading}
+      onClose={closed}
+    >
       <h2 id={heading}>{title}</h2>
       {children}
     </dialog>

@@ -17,19 +17,19 @@ import { useEffect } from '../common/effects';
 import { messages } from '../messages';
 import type { Screen } from './screens';
 
-const ICONS: Readonly<Record<Screen, typeof Ticket>> = {
-  sell: Ticket,
-  holds: Bookmark,
-  sales: ReceiptText,
-  printing: Printer,
-  gate: ScanLine,
-  shift: Banknote,
-  reports: ChartColumn,
-  events: CalendarDays,
-  clerks: Users,
-  kiosks: Network,
-  log: ScrollText,
-  console: Terminal,
+const ICONS: Readonly<Record<Screen, ReactNode>> = {
+  sell: <Ticket aria-hidden="true" />,
+  holds: <Bookmark aria-hidden="true" />,
+  sales: <ReceiptText aria-hidden="true" />,
+  printing: <Printer aria-hidden="true" />,
+  gate: <ScanLine aria-hidden="true" />,
+  shift: <Banknote aria-hidden="true" />,
+  reports: <ChartColumn aria-hidden="true" />,
+  events: <CalendarDays aria-hidden="true" />,
+  clerks: <Users aria-hidden="true" />,
+  kiosks: <Network aria-hidden="true" />,
+  log: <ScrollText aria-hidden="true" />,
+  console: <Terminal aria-hidden="true" />,
 };
 
 interface RailProps {
@@ -56,21 +56,18 @@ export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) 
         {kiosk}
       </span>
       <nav ref={tabs} className="tabs" aria-label={messages.nav.label}>
-        {screens.map((name) => {
-          const Icon = ICONS[name];
-          return (
-            <button
-              key={name}
-              type="button"
-              className="tab"
-              aria-current={name === screen ? 'page' : undefined}
-              onClick={() => onScreen(name)}
-            >
-              <Icon aria-hidden="true" />
-              <span>{messages.nav[name]}</span>
-            </button>
-          );
-        })}
+        {screens.map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="tab"
+            aria-current={name === screen ? 'page' : undefined}
+            onClick={() => onScreen(name)}
+          >
+            {ICONS[name]}
+            <span>{messages.nav[name]}</span>
+          </button>
+        ))}
       </nav>
       {children}
     </div>

@@ -96,7 +96,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   };
 
   return (
-    <Dialog title={messages.print.title} finished={closes} onClose={onClose}>
+    <Dialog className="print-dialog" title={messages.print.title} finished={closes} onClose={onClose}>
       <p className="dialog-sub">{tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refunded)}</p>
       <CopyWarning tickets={chosen} quiet={closes || stage === 'look'} />
       <Previews
