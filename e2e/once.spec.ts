@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import type { Locator, Page } from '@playwright/test';
 import type { BuyAnswer } from '../shared/commands/buy';
 import type { ShowAnswer } from '../shared/commands/show';
@@ -43,12 +44,12 @@ function resume(cluster: Cluster): void {
   for (const child of cluster.headless) child.kill('SIGCONT');
 }
 
-/** The number of different requests in the log, apart from those of the print queue. */
+/** The number of different requests in the log, apart from those of the print queue and withdrawn ones. */
 async function requestsInLog(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowAnswer;
-  return new Set(
-    log.flatMap(({ commands }) => commands.filter(({ op }) => op !== 'print' && op !== 'confirm').map(({ requestId }) => requestId)),
-  ).size;
+  const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
+  const withdrawn = commands.flatMap(({ op, target }) => (op === 'cancel' ? [target] : []));
+  return new Set(commands.map(({ requestId }) => requestId).filter((id) => !withdrawn.includes(id))).size;
 }
 
 /** Taps twice during a stall, expects `waiting`, ends the stall, and expects `outcome` and one new request in the log. */
@@ -192,14 +193,33 @@ test('the actions of a manager', async ({ cluster }) => {
     text('1 action is being checked'),
   );
 
+  await cluster.ask(2, { op: 'shift', clerk: 'ann', action: { kind: 'open', float: 500 } });
+  await go(page, 'Shift');
+  await button(page, /X report.*shift 2/i).click();
+  await button(page, 'Count and close shift 2').click();
+  await typeAmount(page, 'Other amount', 500);
+  await stalled(cluster, button(page, 'Close the shift'), page.getByTestId('shift-report').filter({ hasText: 'Closed by Maria' }));
+
   await go(page, 'Kiosks');
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
   const working = page.locator('[data-state=working]');
   await stalled(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), working);
+  const fourth = cluster.headless[2]!;
+  fourth.kill('SIGKILL');
+  await once(fourth, 'exit');
+  await cluster.loseData(4);
+  cluster.runHeadless(4);
+  await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
+  await stalled(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), working);
   await stalled(cluster, button(page, 'Make kiosk 4 the leader'), text('Kiosk 4 is now the leader'), working);
   await button(page, 'Remove kiosk 4').click();
   await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
+
+  // Kiosk 5 is not running, so this change waits until it is withdrawn.
+  await button(page, 'Add kiosk 5').click();
+  await expect(working).toContainText('Waiting for kiosk 5');
+  await stalled(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
 });
 
 test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }, info) => {
