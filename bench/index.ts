@@ -9,14 +9,14 @@ import { growth } from './growth';
 import { HELP, type Options, parseOptions } from './options';
 import { drawChart, formatTable, judge, type Row } from './report';
 import { install, progress } from './system';
-import { click, frames, memory, scroll, start } from './window';
+import { click, frames, memory, scroll, start, withBaseline } from './window';
 
 /** A part of a bench gets an empty folder. If it throws, the bench exits, which kills all programs that the part has started. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {
   compare: { latency, outage, evening },
-  window: { start, click, memory, frames, scroll },
+  window: { start: withBaseline(start), click: withBaseline(click), memory, frames, scroll },
   growth: { growth },
   durability: { durability },
 };

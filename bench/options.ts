@@ -22,7 +22,7 @@ Every bench runs the Electron app on this machine, each kiosk with its window op
   --seconds 3     the length of a pass; a warm-up and a pass of the evening take three times as long
   --rounds 20
   --count N       default: 100000 for window, 1000000 for growth
-  --baseline DIR  another built checkout, which takes turns with this one in the evening; the bound is a third of its time
+  --baseline DIR  another built checkout to measure in evening, start and click; the evening's bound is a third of its time
   --data DIR      the folder for all data, on the disk to measure; default: ${os.tmpdir()}
   --out DIR       write all samples there as JSON, and the chart of compare
 

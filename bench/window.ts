@@ -20,8 +20,8 @@ const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
 
 /** Starts a site, and stops the measured kiosk again once Chromium has filled its caches, which takes two starts. */
-async function prepareSite(folder: string, size = 3): Promise<Site> {
-  const site = await Site.create(folder, size);
+async function prepareSite(folder: string, size = 3, checkout = ROOT): Promise<Site> {
+  const site = await Site.create(folder, size, checkout);
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
     await site.waitForLeader();
@@ -31,9 +31,18 @@ async function prepareSite(folder: string, size = 3): Promise<Site> {
   return site;
 }
 
+/** Returns a part that also measures the baseline, if there is one. Its rows have no bounds: they show how fast this machine is. */
+export function withBaseline(part: (folder: string, options: Options, checkout: string) => Promise<Row[]>) {
+  return async (folder: string, options: Options): Promise<Row[]> => {
+    const rows = await part(folder, options, ROOT);
+    const others = options.baseline === undefined ? [] : await part(path.join(folder, 'baseline'), options, options.baseline);
+    return [...rows, ...others.map(({ atMost: _, ...row }) => ({ ...row, what: `baseline: ${row.what}` }))];
+  };
+}
+
 /** Measures the time until a kiosk can sell, next to the time until an empty window is drawn. */
-export async function start(folder: string, { rounds }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+export async function start(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
+  const site = await prepareSite(folder, 3, checkout);
   const file = (name: string) => path.join(ROOT, 'bench', 'start', name);
   const probe = (url: string, script: string) => ({
     switches: ['-r', file('probe.cjs')],
@@ -54,8 +63,8 @@ export async function start(folder: string, { rounds }: Options): Promise<Row[]>
 }
 
 /** Measures the time from a tap until its result is drawn. */
-export async function click(folder: string, { rounds }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+export async function click(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
+  const site = await prepareSite(folder, 3, checkout);
   const page = await Page.open(site, KIOSK);
   const taps = [
     { what: 'tap on Sell to the result', button: '.sell-button', text: '', result: SOLD, atMost: 50 },
