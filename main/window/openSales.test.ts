@@ -1,0 +1,53 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { OpenSales } from './openSales';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => vi.useRealTimers());
+
+const TICKET = { event: 'match', number: 1 };
+const ITEMS = [{ event: 'match', tickets: [1], confirmed: [false], states: ['good'] }];
+
+/** Kiosk 1, whose log has the unprinted sale 'own', and 'other' of kiosk 2. */
+function openKiosk() {
+  const view = {
+    kiosk: { id: 1 },
+    kiosks: [{ id: 2, linked: true }],
+    pending: [] as object[],
+    reserve: { unreported: [] as string[] },
+  };
+  const jobs: object[] = [];
+  const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
+  const subscribe = vi.fn();
+  const kiosk = { service: { view: () => view, sale, subscribe }, unprinted: { list: () => ['own', 'other'].map(sale) } };
+  const open = new OpenSales(kiosk as never, { view: () => ({ jobs }), subscribe } as never, () => {});
+  const listedAfter = (ms = 1_000) => {
+    subscribe.mock.calls[0]![0]();
+    vi.advanceTimersByTime(ms);
+    return [...open.view().unprinted, ...open.view().elsewhere].map((ref) => ref.sale);
+  };
+  return { view, jobs, listedAfter };
+}
+
+it('lists sales that only the ledger has before those of the log', () => {
+  const { view, listedAfter } = openKiosk();
+  view.reserve.unreported.push('first', 'second');
+  expect(listedAfter()).toEqual(['second', 'first', 'own']);
+});
+
+it('leaves out a sale while it is being printed or cancelled', () => {
+  const { view, jobs, listedAfter } = openKiosk();
+  jobs[0] = { kind: 'tickets', sale: 'own', state: 'printing', tickets: [TICKET] };
+  expect(listedAfter()).toEqual([]);
+  jobs[0] = { ...jobs[0], state: 'failed' };
+  expect(listedAfter()).toEqual(['own']);
+  view.pending.push({ op: 'cancel', target: 'own' });
+  expect(listedAfter()).toEqual([]);
+});
+
+it("offers another kiosk's sale after half a minute, or at once if that kiosk is offline", () => {
+  expect(openKiosk().listedAfter(29_000)).toEqual(['own']);
+  expect(openKiosk().listedAfter(31_000)).toEqual(['own', 'other']);
+  const { view, listedAfter } = openKiosk();
+  view.kiosks[0]!.linked = false;
+  expect(listedAfter()).toEqual(['own', 'other']);
+});
