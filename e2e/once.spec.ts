@@ -216,6 +216,9 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Remove kiosk 4').click();
   await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
 
+  // A leader that loses its majority would refuse its own waiting change.
+  await cluster.ask(2, { op: 'change', change: 'leader', kiosk: 2 });
+  await expect.poll(() => cluster.leader(1)).toBe(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
   await button(page, 'Add kiosk 5').click();
   await expect(working).toContainText('Waiting for kiosk 5');
