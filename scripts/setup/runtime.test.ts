@@ -161,7 +161,7 @@ it('a slow download is not aborted', async () => {
 
 it('the installed runtime still starts after it was zipped, downloaded and unpacked', async () => {
   await publish(path.join(modules, 'electron/dist'));
-  await setUp(machineNode);
+  await setUp();
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
   const { stdout } = await execute(at('dist/electron'), ['-p', 'process.versions.electron'], { env });
   expect(stdout.trim()).toBe(await runtime());
