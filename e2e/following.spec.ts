@@ -12,6 +12,7 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await writeSeason(one, 1, 200);
   const { page } = await openAlone(one);
   const buy = async (n: number) => (await one.ask(1, { op: 'buy', items: [{ n }] })) as BuyAnswer;
+  const change = (fields: object) => one.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await go(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
   await page.getByRole('button', { name: 'Show more' }).click();
@@ -39,13 +40,15 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
 
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
+  await change({ capacity: 900 });
+  await expect(page.getByLabel('Total tickets')).toHaveValue('900');
+  await page.locator('dialog input[value="12.00"]').fill('15');
   const categories = [
     { id: 'adult', name: 'Adult', price: 1_200 },
     { id: 'child', name: 'Child', price: 500 },
   ];
-  await one.ask(1, { op: 'event', action: { kind: 'change', event: 'match', categories } });
+  await change({ categories });
   await expect(page.getByTestId('event-match')).toContainText('Child');
-  await page.locator('dialog input[value="12.00"]').fill('15');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
   await expect(page.locator('.event-prices')).toContainText('Child');
@@ -63,6 +66,36 @@ test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await one.ask(1, { op: 'buy', hold, items: [{ n: 4 }] });
   await expect(page.getByRole('dialog')).toContainText('This hold has ended');
   await expect(page.locator('.sell-button')).toBeDisabled();
+  await page.keyboard.press('Escape');
+
+  // A colleague refunds the whole sale first.
+  const last = await buy(1);
+  await go(page, 'Sales');
+  await rows.filter({ hasText: `Sale ${last.sale}` }).click();
+  await page.getByRole('button', { name: 'Refund', exact: true }).click();
+  await one.ask(1, { op: 'void', sale: last.sale });
+  await expect(page.getByRole('dialog')).toContainText('already refunded');
+  await page.keyboard.press('Escape');
+
+  // A gate that had to stop checking out does not start again by itself.
+  await go(page, 'Gate');
+  await change({ reentry: true });
+  await page.getByText('Check out').click();
+  for (const reentry of [false, true]) {
+    await change({ reentry });
+    await expect(page.getByText('Check out')).toBeVisible({ visible: reentry });
+  }
+  await expect(page.getByRole('radio', { name: 'Check in' })).toBeChecked();
+
+  // The event goes on sale and gets a date while a hold is being made.
+  await one.ask(1, { op: 'event', action: { kind: 'close', event: 'match' } });
+  await go(page, 'Holds');
+  await page.getByRole('button', { name: 'Hold tickets' }).click();
+  await page.getByLabel('Name').fill('Jones');
+  await one.ask(1, { op: 'event', action: { kind: 'open', event: 'match' } });
+  await expect(page.getByRole('button', { name: 'Hold', exact: true })).toBeEnabled();
+  await change({ starts: '2090-06-15T12:00:00Z' });
+  await expect(page.getByLabel('Until')).toHaveValue(/2090/);
 });
 
 test('screens and routes follow the permissions of whoever is signed in', async ({ one }) => {
@@ -74,7 +107,10 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
   await go(page, 'Clerks');
   await page.getByTestId('clerk-ann').getByRole('button').click();
-  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', permissions: ['sell'] } });
+  await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', name: 'Anne', active: false, permissions: ['sell'] } });
+  await expect(page.getByLabel('Name')).toHaveValue('Anne');
+  await page.getByLabel('Name').fill('Ann');
+  await page.getByLabel('Can sign in').check();
   await expect(page.getByRole('group').getByRole('checkbox', { checked: true })).toHaveCount(1);
   await page.getByRole('checkbox', { name: 'Check in' }).check();
   await page.getByRole('button', { name: 'Save' }).click();

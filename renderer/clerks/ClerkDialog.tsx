@@ -12,7 +12,7 @@ import { toast } from '../common/Toast';
 import { messages } from '../messages';
 
 interface ClerkDialogProps {
-  /** Null for a new clerk. */
+  /** Null for a new clerk. The caller keeps it up to date. */
   readonly clerk: ClerkView | null;
   readonly view: KioskView;
   readonly onClose: () => void;
@@ -20,13 +20,13 @@ interface ClerkDialogProps {
 
 /** A clerk's name, permissions and PIN. */
 export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
-  const [name, setName] = useState(clerk?.name ?? '');
-  /** The boxes that were touched. All others follow the log. */
+  // The state holds only what was edited. Everything else follows the log.
+  const [name = clerk?.name ?? '', setName] = useState<string>();
   const [touched, setTouched] = useState<Partial<Record<Permission, boolean>>>({});
-  const current = view.desk.clerks.find(({ id }) => id === clerk?.id)?.permissions ?? ['sell', 'reprint', 'admit'];
+  const current = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
   const permissions = PERMISSIONS.filter((permission) => touched[permission] ?? current.includes(permission));
   const [pin, setPin] = useState('');
-  const [active, setActive] = useState(clerk?.active ?? true);
+  const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, fault, dialog } = useAction(onClose);
   const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
   const ready = name.trim() !== '' && pinReady && !busy;

@@ -7,13 +7,14 @@ import { ClerkDialog } from './ClerkDialog';
 
 /** The clerks of the site and their permissions. */
 export function ClerksScreen({ view }: { view: KioskView }) {
-  const [editing, setEditing] = useState<ClerkView | 'new' | null>(null);
+  /** The open dialog. A new clerk has no id. */
+  const [editing, setEditing] = useState<{ readonly id?: string } | null>(null);
   return (
     <div className="page clerks">
       <div className="page-head">
         <h2>{messages.clerks.title}</h2>
         <div className="page-actions">
-          <button type="button" className="button button-primary" onClick={() => setEditing('new')}>
+          <button type="button" className="button button-primary" onClick={() => setEditing({})}>
             <UserPlus aria-hidden="true" />
             {messages.clerks.add}
           </button>
@@ -38,14 +39,21 @@ export function ClerksScreen({ view }: { view: KioskView }) {
               <h3>{clerk.name}</h3>
               <p>{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
             </div>
-            <button type="button" className="button" aria-label={messages.clerks.changeThis(clerk.name)} onClick={() => setEditing(clerk)}>
+            <button
+              type="button"
+              className="button"
+              aria-label={messages.clerks.changeThis(clerk.name)}
+              onClick={() => setEditing({ id: clerk.id })}
+            >
               <KeyRound aria-hidden="true" />
               {messages.clerks.change}
             </button>
           </li>
         ))}
       </ul>
-      {editing !== null && <ClerkDialog clerk={editing === 'new' ? null : editing} view={view} onClose={() => setEditing(null)} />}
+      {editing !== null && (
+        <ClerkDialog clerk={view.desk.clerks.find(({ id }) => id === editing.id) ?? null} view={view} onClose={() => setEditing(null)} />
+      )}
     </div>
   );
 }

@@ -100,7 +100,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
           <span>{messages.voiding.words}</span>
           <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
         </label>
-        <FaultLine fault={fault} />
+        <FaultLine fault={fault ?? (tickets.length === 0 && !busy ? faultOfSaid(said('already_void', sale.sale)) : null)} />
       </form>
       <DialogActions close={messages.voiding.keep} onClose={onClose}>
         <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>

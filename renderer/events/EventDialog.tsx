@@ -14,7 +14,7 @@ import { messages } from '../messages';
 import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, newFormLike, type TIMES } from './eventForm';
 
 interface EventDialogProps {
-  /** Null for a new event. */
+  /** Null for a new event. The caller keeps it up to date. */
   readonly event: EventState | null;
   readonly view: KioskView;
   /** The event is to be cancelled. */
@@ -23,17 +23,21 @@ interface EventDialogProps {
 }
 
 /** Name, time, capacity and prices of an event. All changes are saved as one log entry. */
-export function EventDialog({ event: opened, view, onCancel, onClose }: EventDialogProps) {
-  const [event, setEvent] = useState(opened);
+export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
-  const [form, setForm] = useState<EventForm>(() =>
-    event === null
-      ? newFormLike(formOf(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma()))
-      : formOf(event, view.site, decimalComma()),
+  /** The fields that were edited. All others follow the log. */
+  const [edits, setEdits] = useState<Partial<EventForm>>(() =>
+    event === null ? newFormLike(formOf(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma())) : {},
   );
+  const saved = formOf(event, view.site, decimalComma());
+  const form = { ...saved, ...edits };
+  const prices = JSON.stringify(saved.categories);
+  /** The saved prices at the time when the manager began to edit them. */
+  const [knownPrices, setKnownPrices] = useState(prices);
   const { run, busy, fault, setFault, dialog } = useAction(onClose);
   const set = (part: Partial<EventForm>) => {
-    setForm((old) => ({ ...old, ...part }));
+    if (edits.categories === undefined) setKnownPrices(prices);
+    setEdits((old) => ({ ...old, ...part }));
     setFault(null);
   };
   const setCategory = (key: number, part: Partial<CategoryForm>) =>
@@ -57,11 +61,8 @@ export function EventDialog({ event: opened, view, onCancel, onClose }: EventDia
     }
     if (result.action === null) return onClose();
     // The prices are saved as one list, which would undo what another manager has changed meanwhile.
-    const current = view.events.find(({ id }) => id === event?.id) ?? null;
-    const prices = (of: EventState | null) => formOf(of, view.site, decimalComma()).categories;
-    if ('categories' in result.action && event && current && JSON.stringify(prices(current)) !== JSON.stringify(prices(event))) {
-      setEvent({ ...event, categories: current.categories });
-      set({ categories: prices(current) });
+    if ('categories' in result.action && prices !== knownPrices) {
+      setEdits(({ categories: _, ...others }) => others);
       return setFault(slip(() => messages.events.pricesChanged));
     }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;

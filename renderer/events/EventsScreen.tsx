@@ -28,6 +28,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
     if (response !== null) toast(response.ok ? done : refusalFault(response));
   };
   const events = byDate(view.events, now);
+  const current = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
   const coming = events.filter((event) => !isOver(event, now));
   const past = events.filter((event) => isOver(event, now));
   const cards = (some: readonly EventState[]) =>
@@ -68,7 +69,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       )}
       {editing !== null && (
         <EventDialog
-          event={editing === 'new' ? null : editing}
+          event={editing === 'new' ? null : current(editing)}
           view={view}
           onCancel={(event) => {
             setEditing(null);
@@ -79,7 +80,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       )}
       {ending !== null && (
         <EndingDialog
-          ending={{ ...ending, event: view.events.find(({ id }) => id === ending.event.id) ?? ending.event }}
+          ending={{ ...ending, event: current(ending.event) }}
           onClose={() => setEnding(null)}
           onEnd={() => {
             const { kind, event } = ending;

@@ -34,7 +34,7 @@ interface Scan {
 
 /** The gate: admits one person per ticket and shows the result in large type. For a used ticket it shows when and where. */
 export function GateScreen({ view }: { view: KioskView }) {
-  const [wanted, setMode] = useState<Mode>('in');
+  const [mode, setMode] = useState<Mode>('in');
   const [code, setCode] = useState('');
   const [scans, setScans] = useState<readonly Scan[]>([]);
   const [settings, setSettings] = useSettings();
@@ -45,7 +45,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   useScannerField(field);
 
   const mayLeave = events.some(({ reentry }) => reentry);
-  const mode = wanted === 'out' && !mayLeave ? 'in' : wanted;
+  if (mode === 'out' && !mayLeave) setMode('in');
   const gate = settings.gate === null ? {} : { gate: settings.gate };
 
   const submit = (event: FormEvent) => {

@@ -1,27 +1,29 @@
 import { type FormEvent, useState } from 'react';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/day';
+import { byDate } from '../../shared/life';
 import type { KioskView } from '../../shared/service';
 import { useAction } from '../api/useAction';
 import { DateField } from '../common/DateField';
 import { Dialog, DialogActions } from '../common/Dialog';
 import { FaultLine } from '../common/Fault';
 import { siteTime } from '../common/siteTime';
-import { canBeSold, offered } from '../common/stock';
+import { canBeSold } from '../common/stock';
 import { messages } from '../messages';
 import { usualEnd } from './usualEnd';
 
 /** Asks how many tickets to hold, for whom and until when. */
 export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
   const { timeZone } = view.site;
-  const onSale = offered(view.events, siteTime()).filter(canBeSold);
   const [name, setName] = useState('');
   const [n, setN] = useState('2');
-  const [event, setEvent] = useState(onSale[0]?.id ?? '');
+  const [event, setEvent] = useState('');
   // The chosen event stays in the list, so that the choice does not change under the clerk's finger.
-  const events = offered(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
-  const usual = (id: string) => localInput(usualEnd(events.find((other) => other.id === id) ?? {}, siteTime()), timeZone);
-  const [until, setUntil] = useState(() => usual(event));
+  const events = byDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
+  if (event === '' && events[0] !== undefined) setEvent(events[0].id);
+  // The end of the hold follows the event's times until the clerk edits it.
+  const usual = localInput(usualEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const [until = usual, setUntil] = useState<string>();
   const { run, busy, fault, dialog } = useAction(onClose);
   const count = /^\d+$/.test(n) ? Number(n) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
@@ -56,7 +58,7 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
               value={event}
               onChange={(chosen) => {
                 setEvent(chosen.target.value);
-                setUntil(usual(chosen.target.value));
+                setUntil(undefined);
               }}
             >
               {events.map((other) => (

@@ -31,9 +31,9 @@ function nameOf({ event, number }: { readonly event: string; readonly number: nu
 export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** Tickets that the clerk has selected or deselected. By default those not printed yet are selected. */
   const [touched, setTouched] = useState<ReadonlyMap<string, boolean>>(new Map());
-  /** Until the clerk selects one, the kiosk's own printer is used. Right after a start the list may still be loading. */
+  /** The kiosk's own printer is used until the clerk selects one, and if that one is removed. */
   const [picked, setPicked] = useState<PrintChoice | null>(null);
-  const { printer, paper } = picked ?? queue.choice;
+  const { printer, paper } = picked !== null && queue.printers.some(({ name }) => name === picked.printer) ? picked : queue.choice;
   const [ids, setIds] = useState<readonly string[]>([]);
   /** The previews at the time of the order. Later ones would show the next copy. */
   const [ordered, setOrdered] = useState<ReadonlyMap<string, string>>(new Map());
