@@ -18,6 +18,7 @@ import { setupPicture } from './picture';
 import { watchSleep } from './sleep';
 import { SystemSpooler } from './systemSpooler';
 import { connectThreads, type KioskThread, type MainThread } from './threads';
+import { watchKioskThread } from './threadWatchdog';
 
 function modeOf(installed: Installation | null): WindowMode {
   if (installed?.kioskMode === true) return 'counter';
@@ -105,6 +106,7 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   });
   if (installed !== null) keepDisplayAwake();
   watchSleep(() => void kiosk.slept());
+  watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
   endFailure(first);
   process.stdout.write(`ready ${JSON.stringify(started.value)}\n`);

@@ -27,6 +27,8 @@ export interface KioskThread {
   /** Responds to a call of the page. */
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;
+  /** Does nothing. Its response shows that the thread is running. */
+  ping(): void;
   slept(): void;
   stop(): void;
 }

@@ -38,6 +38,7 @@ const main = connectThreads<MainThread, KioskThread>(parentPort!, {
     return router(route, argument);
   },
   isSelling: () => running?.service.view().connection === 'selling',
+  ping: () => undefined,
   slept: () => running?.slept(),
   stop: () => void running?.stop(),
 });

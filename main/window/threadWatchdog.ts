@@ -1,0 +1,24 @@
+import type { EventEmitter } from 'node:events';
+
+const PING_MS = 1_000;
+/** This is far more than a page gets, because ending a kiosk that is only busy could cost the site its majority. */
+const MISSED_PINGS_MAX = 30;
+
+/**
+ * Throws an uncaught error, which ends the process, if the kiosk's thread exits or stops responding. Otherwise the window would go on
+ * showing its last view. Pings are counted rather than timed, so a pause of the whole process or machine does not count.
+ */
+export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unknown>): void {
+  worker.once('exit', (status) => {
+    throw new Error(`the kiosk's thread exited with status ${status}`);
+  });
+  let missedPings = 0;
+  const onResponse = () => {
+    missedPings = 0;
+  };
+  setInterval(() => {
+    missedPings += 1;
+    if (missedPings > MISSED_PINGS_MAX) throw new Error("the kiosk's thread does not respond");
+    void ping().then(onResponse);
+  }, PING_MS);
+}
