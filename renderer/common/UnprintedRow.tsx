@@ -13,18 +13,22 @@ interface UnprintedRowProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** A sale whose tickets are not printed yet. */
+/** A sale whose tickets are not printed yet. Refunded tickets are left out. */
 export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
   const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
   if (sale === undefined) return null;
-  const tickets = sale.items.flatMap((item) => item.tickets);
+  const items = sale.items
+    .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
+    .filter((item) => item.tickets.length > 0);
+  const total = sale.undone.reduce((left, refund) => left - refund.total, sale.total);
+  const tickets = items.flatMap((item) => item.tickets);
   const claimed = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   return (
     <li className="open-row" data-testid="unprinted-sale">
       <div className="open-text">
-        <strong>{soldText(sale.items)}</strong>
+        <strong>{soldText(items)}</strong>
         <span>
-          {saleText(sale.sale, sale.items, tickets)} · {money(sale.total, view.site.currency)}
+          {saleText(sale.sale, items, tickets)} · {money(total, view.site.currency)}
         </span>
         {away && <span className="open-said">{messages.print.away}</span>}
         {claimed && <span className="open-said">{messages.open.unfinished}</span>}
