@@ -403,6 +403,8 @@ class Kiosk implements RunningKiosk {
       this.salesGuard.opened();
       this.fences.lift();
     }
+    // Sell again as soon as a slow write has ended, not at the next review.
+    if (this.salesGuard.obstacle?.code === 'disk_silent') this.salesGuard.review();
     this.requests.settled();
     const mode = this.engine.escrow.alone ? 'offline' : this.engine.selling ? 'online' : 'waiting';
     if (mode === this.mode) this.feed.changed();

@@ -17,7 +17,10 @@ export async function sellsAt(at: DiskSite, kiosk: number): Promise<void> {
 
 /** Sells single tickets one after another. */
 export async function sell(at: DiskSite, kiosk: number, count: number): Promise<void> {
-  for (let sale = 0; sale < count; sale += 1) expect(await at.buy(kiosk)).toMatchObject({ ok: true });
+  for (let sale = 0; sale < count; sale += 1) {
+    const response = await at.buy(kiosk);
+    expect(response.ok, JSON.stringify(response)).toBe(true);
+  }
 }
 
 /** Sells single tickets, `atOnce` at a time, until `total` sales are acknowledged. */
