@@ -12,7 +12,7 @@ const saidSchema = z.object({
   values: z.array(z.unknown()),
 });
 
-/** Jobs that were ordered together differ by the number at the end of their ids. Built on first use, because it takes 8 ms. */
+/** Jobs that were ordered together differ by the number at the end of their ids. */
 const inOrder = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
 const jobSchema = z.object({

@@ -96,3 +96,31 @@ it('waits on Windows for a program that keeps NeDB from replacing the file', asy
   vi.spyOn(Datastore.prototype, 'load').mockRejectedValueOnce(Object.assign(new Error('busy'), { code: 'EPERM' }));
   expect(await open().load()).toEqual(['one']);
 });
+
+it('repeats a write on Windows if another program kept NeDB from opening the file', async () => {
+  const collection = open();
+  await collection.set('a', 'one');
+  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
+  vi.spyOn(Datastore.prototype, 'insert').mockRejectedValueOnce(Object.assign(new Error('busy'), { code: 'EBUSY' }));
+  await collection.insert([['b', 'two']]);
+  expect(await open().load()).toEqual(['one', 'two']);
+});
+
+it.each([
+  ['the disk is too full for a rewrite', () => Promise.reject(new Error('ENOSPC'))],
+  ['NeDB takes the file for missing and empties it', () => writeFile(file, '')],
+])('keeps its values if %s', async (_, load) => {
+  await open().insert(['one', 'two'].map((value) => [value, value]));
+  await open().remove('one');
+  vi.spyOn(Datastore.prototype, 'load').mockImplementationOnce(load);
+  for (const collection of [open(), open()]) expect(await collection.load()).toEqual(['two']);
+});
+
+it('does not go back to an unsafe value if the end of the file is zeroed', async () => {
+  const options = { file, schema: z.string(), oldFiles: /^$/, isUnsafeIfStale: (value: string) => value === 'claimed', log: () => {} };
+  const collection = new Collection(options);
+  for (const value of ['queued', 'claimed', 'printed']) await collection.set('a', value);
+  const bytes = await readFile(file);
+  await writeFile(file, bytes.fill(0, bytes.lastIndexOf('\n', -2) + 1));
+  expect(await new Collection(options).load()).toEqual(['queued']);
+});

@@ -1,7 +1,7 @@
 import { readdir, readFile, rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import type { z } from 'zod';
-import { DataFile } from './dataFile';
+import { DataFile, type Document } from './dataFile';
 import { FOLDER_MODE, makeFolder, sizeOf, syncFile, syncFolder, watchWrite, writeDurably } from './files';
 import { intactPayload, linesOf, scan } from './line';
 
@@ -34,7 +34,7 @@ export class Collection<T> {
     const { file, log } = this.options;
     try {
       if ((await sizeOf(file)) === null && (await this.findOldFiles()).length === 0) return [];
-      const documents = await this.use((data) => data.find());
+      const documents = await this.use((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') log(`${file} can't be read: ${(error as Error).message}`);
@@ -91,7 +91,8 @@ export class Collection<T> {
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const old = path.join(folder, name);
-      const json = readFile(old, 'utf8').then(JSON.parse);
+      // A file that can't be read now must not be imported later, over newer values. So only invalid contents are skipped.
+      const json = Promise.resolve(await readFile(old, 'utf8')).then(JSON.parse);
       const value = this.parse(old, await json.catch(() => null));
       if (value === undefined) continue;
       await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
@@ -103,22 +104,39 @@ export class Collection<T> {
     return data;
   }
 
+  /** NeDB can't load a file without rewriting it, which fails on a full disk. */
+  private async readWithoutWriting(cause: Error): Promise<Document[]> {
+    const { file, log } = this.options;
+    log(`${file} can't be rewritten: ${cause.message}`);
+    const documents = this.findUsableLines(await readFile(file)).map((line): Document => JSON.parse(line));
+    return [...new Map(documents.map((document) => [document._id, document])).values()].filter(({ $$deleted }) => !$$deleted);
+  }
+
   /** Removes torn and damaged lines, which NeDB would refuse. */
   private async repair(bytes: Buffer): Promise<void> {
-    const { file, schema, isUnsafeIfStale, log } = this.options;
-    const { tail, goodBytes } = scan(bytes);
-    if (tail === 'torn') await truncate(file, goodBytes);
-    if (tail !== 'damaged') return;
-    const payloads = bytes.toString('latin1').trimEnd().split('\n').map(intactPayload);
-    const lastDamaged = payloads.lastIndexOf(null);
-    const kept = payloads.filter((payload, index): payload is string => {
-      if (payload === null) return false;
-      const { data: value } = schema.safeParse(JSON.parse(payload).value);
-      return index > lastDamaged || value === undefined || !isUnsafeIfStale?.(value);
+    const { file, log } = this.options;
+    const { tail } = scan(bytes);
+    if (tail === 'whole') return;
+    if (tail === 'damaged') {
+      await writeDurably(`${file}.damaged`, bytes);
+      log(`${file} is damaged, so some changes are lost; it was copied to ${file}.damaged`);
+    }
+    await writeDurably(file, linesOf(this.findUsableLines(bytes)));
+  }
+
+  /** Returns the payloads of the intact lines, without those that are unsafe because a later line is lost. */
+  private findUsableLines(bytes: Buffer): readonly string[] {
+    const { schema, isUnsafeIfStale } = this.options;
+    const { tail, payloads } = scan(bytes);
+    if (tail === 'whole') return payloads;
+    // Damage that zeroes the end of the file looks like a torn write, so both count as lost lines.
+    const lines = tail === 'torn' ? [...payloads, null] : bytes.toString('latin1').trimEnd().split('\n').map(intactPayload);
+    const lastLost = lines.lastIndexOf(null);
+    return lines.filter((line, index): line is string => {
+      if (line === null) return false;
+      const { data: value } = schema.safeParse(JSON.parse(line).value);
+      return index > lastLost || value === undefined || !isUnsafeIfStale?.(value);
     });
-    await writeDurably(`${file}.damaged`, bytes);
-    await writeDurably(file, linesOf(kept));
-    log(`${file} is damaged, so some changes are lost; it was copied to ${file}.damaged`);
   }
 
   private async findOldFiles(): Promise<string[]> {

@@ -1,10 +1,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
-import { type FileHandle, open, rm, stat } from 'node:fs/promises';
+import { type FileHandle, open, readFile, rm, stat } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
 import { invariant } from '../../shared/invariant';
 import { said } from '../../shared/said';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, retryWhileBusy, sizeOf, syncFile } from './files';
+import { FILE_MODE, FOLDER_MODE, retryWhileBusy, sizeOf, syncFile, writeDurably } from './files';
 import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';
 
 /** Plain JSON. NeDB drops a document whose `_id` is 0 or empty. */
@@ -34,7 +34,7 @@ export class DataFile {
   /** The length of the file. */
   bytes = 0;
   lines = 0;
-  private readonly store: ReturnType<typeof Datastore.create>;
+  private store!: ReturnType<typeof Datastore.create>;
   private inode = 0;
   /** Used for fsync only. NeDB opens the file by its name for each write. */
   private handle: FileHandle | null = null;
@@ -42,15 +42,7 @@ export class DataFile {
   /** The length that the file will have after the newest `insert`. */
   private groupEnd = 0;
 
-  private constructor(readonly file: string) {
-    this.store = Datastore.create({
-      filename: file,
-      corruptAlertThreshold: 0,
-      modes: { fileMode: FILE_MODE, dirMode: FOLDER_MODE },
-      afterSerialization: (serialized: string) => this.encode(serialized),
-      beforeDeserialization: decode,
-    } as Parameters<typeof Datastore.create>[0]);
-  }
+  private constructor(readonly file: string) {}
 
   /**
    * Loads or creates a file. NeDB rewrites it, so only the owner of the data folder may call this, after it has checked the file with
@@ -58,16 +50,9 @@ export class DataFile {
    * @throws the system's error
    */
   static async open(file: string): Promise<DataFile> {
-    // NeDB would take an unfinished rewrite for the data if it could not find the file.
-    await rm(`${file}~`, { force: true });
-    return retryWhileBusy(async () => {
-      // NeDB syncs the file too, but loses the code of an error.
-      if ((await sizeOf(file)) !== null) await syncFile(file);
-      const data = new DataFile(file);
-      await data.store.load();
-      data.inode = (await stat(file)).ino;
-      return data;
-    });
+    const data = new DataFile(file);
+    await retryWhileBusy(() => data.load());
+    return data;
   }
 
   /** Returns all documents in the order of their ids. */
@@ -79,8 +64,10 @@ export class DataFile {
   /** Adds new documents as one append group, with one write and one fsync. */
   insert(documents: readonly Document[]): Promise<void> {
     const entries = documents.map(toEntry);
-    this.groupEnd = entries.reduce((end, { json }) => end + lineBytes(json), this.bytes);
-    return this.commit(() => this.store.insert(entries));
+    return this.commit(() => {
+      this.groupEnd = entries.reduce((end, { json }) => end + lineBytes(json), this.bytes);
+      return this.store.insert(entries);
+    });
   }
 
   /** Adds or replaces a document. */
@@ -99,6 +86,39 @@ export class DataFile {
     this.handle = null;
   }
 
+  private async load(): Promise<void> {
+    const { file } = this;
+    await this.handle?.close();
+    this.handle = null;
+    // NeDB would take an unfinished rewrite for the data if it could not find the file.
+    await rm(`${file}~`, { force: true });
+    const before = (await sizeOf(file)) === null ? null : await readFile(file);
+    // NeDB syncs the file too, but loses the code of an error.
+    if (before !== null) await syncFile(file);
+    [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
+    let linesRead = 0;
+    this.store = Datastore.create({
+      filename: file,
+      corruptAlertThreshold: 0,
+      modes: { fileMode: FILE_MODE, dirMode: FOLDER_MODE },
+      afterSerialization: (serialized: string) => this.encode(serialized),
+      beforeDeserialization: (line: string) => {
+        linesRead += 1;
+        return decode(line);
+      },
+    } as Parameters<typeof Datastore.create>[0]);
+    await this.store.load().catch((error: unknown) => {
+      // This is how NeDB reports that an fsync of its rewrite has failed.
+      throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
+    });
+    // After any error in looking a file up, NeDB takes it for missing and empties it.
+    if (before?.length && linesRead === 0) {
+      await writeDurably(file, before);
+      throw new Error('the file could not be looked up');
+    }
+    this.inode = (await stat(file)).ino;
+  }
+
   /** Makes the line for an entry or for NeDB's mark of a removal. Outside of `insert`, each line is a group of its own. */
   private encode(serialized: string): string {
     const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? asciiJson(serialized);
@@ -109,13 +129,19 @@ export class DataFile {
   }
 
   private commit(change: () => Promise<unknown>): Promise<void> {
-    this.writing = this.writeAndSync(change);
+    let attempts = 0;
+    this.writing = retryWhileBusy(async () => {
+      attempts += 1;
+      // On Windows, another program may keep NeDB from opening the file. NeDB must forget the change before it is repeated.
+      if (attempts > 1) await this.load();
+      await this.writeAndSync(change);
+    });
     return this.writing;
   }
 
   private async writeAndSync(change: () => Promise<unknown>): Promise<void> {
     // Open it before the write: fsync may not report errors that are older than its descriptor.
-    this.handle ??= await retryWhileBusy(() => open(this.file, 'r+'));
+    this.handle ??= await open(this.file, 'r+');
     const before = this.bytes;
     await change();
     if (this.bytes === before) return;
@@ -138,7 +164,7 @@ function decode(line: string): string {
 
 /**
  * Opens a file that is only appended to: a segment of the journal, or the ledger.
- * @param count the number of records that `scan` has found. NeDB empties a file if it fails to look it up.
+ * @param count the number of records that `scan` has found
  * @throws StorageError
  */
 export async function openLog(file: string, count: number): Promise<DataFile> {
