@@ -79,6 +79,7 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
     onStopping: limitShutdown,
     onStopped(status) {
       first.mayClose = true;
+      limitShutdown(status);
       endLog();
       // After a broken invariant, end at once. `app.exit` would let Chromium clean up first.
       if (status === FATAL_STATUS) process.exit(status);

@@ -42,9 +42,11 @@ export class OpenSales {
     this.timer = undefined;
     const view = this.kiosk.service.view();
     const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
-    const logged = this.kiosk.unprinted.list().filter(({ sale }) => !jobs.some((job) => job.sale === sale) || this.isOpen(sale, jobs));
+    const inQueue = new Set(jobs.map(({ sale }) => sale));
+    const failed = [...new Set(jobs.filter(asksClerk).map(({ sale }) => sale))].slice(-LISTED_MAX);
+    const logged = this.kiosk.unprinted.list().filter(({ sale }) => !inQueue.has(sale) || this.isOpen(sale, jobs));
     // The index knows nothing of prints that failed here, or of sales that only the ledger has.
-    const local = [...jobs.filter(asksClerk).map(({ sale }) => sale), ...(view.reserve?.unreported.toReversed() ?? [])]
+    const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
       .filter((id) => this.isOpen(id, jobs))
       .map((id) => this.kiosk.service.sale(id)!)
       .map(({ sale, requestId, kiosk }) => ({ sale, requestId, kiosk }));

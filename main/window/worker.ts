@@ -35,6 +35,8 @@ const main = connectThreads<MainThread, KioskThread>(parentPort!, {
     running?.touched();
     // A page that asks for a result does not have it, for example after a reload.
     publisher.reset(route);
+    // The feed never sees a state that passes between two of its views, so it would not replace one that the page has fetched.
+    if (route === 'view') setTimeout(() => void publisher.publish(route), VIEW_MS);
     return router(route, argument);
   },
   isSelling: () => running?.service.view().connection === 'selling',

@@ -23,7 +23,7 @@ export const queryClient = new QueryClient({
 // By default a result waits for a timer before it is drawn.
 notifyManager.setScheduler(queueMicrotask);
 
-/** The main process sends each new result of these routes. */
+/** The main process pushes the changes of these routes. */
 const PUSHED: readonly RouteName[] = ['view', 'printQueue', 'openSales', 'actions'];
 /** These are loaded before the first render, and stay cached while no screen uses them. */
 export const PRELOADED = ['view', 'settings', 'windowMode', 'till'] as const;
