@@ -3,7 +3,7 @@ import path from 'node:path';
 import { findEndpoint } from '../main/client/address';
 import { Connection } from '../main/client/connection';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
-import type { Request } from '../shared/requests';
+import type { Request } from '../shared/api/requests';
 import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
 import { run, waitFor } from './system';

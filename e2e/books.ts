@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
-import type { LogEntryView } from '../shared/answers';
+import type { LogEntryView } from '../shared/api/responses';
 import type { ShowAnswer } from '../shared/commands/show';
 import type { Cluster } from './cluster';
 

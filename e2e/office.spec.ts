@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
-import type { Request } from '../shared/requests';
+import type { Request } from '../shared/api/requests';
 import { call, execute, saveSettings } from './api';
 import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './clerk';
 import { expect, onlyInElectron, result, test } from './cluster';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import type { Locator, Page } from '@playwright/test';
+import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { BuyAnswer } from '../shared/commands/buy';
 import type { ShowAnswer } from '../shared/commands/show';
-import { CALL_CHANNEL } from '../shared/ipc';
 import { call, execute } from './api';
 import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './clerk';
 import { type Cluster, expect, result, sell, test } from './cluster';

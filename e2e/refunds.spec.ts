@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Request } from '../shared/requests';
+import type { Request } from '../shared/api/requests';
 import { call, execute } from './api';
 import { createManager, go, openAlone, openShift, resize } from './clerk';
 import { expect, test } from './cluster';

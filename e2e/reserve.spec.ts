@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { BuyAnswer } from '../shared/commands/buy';
-import type { SiteFile } from '../shared/site';
+import type { SiteFile } from '../shared/domain/site';
 import { ask, wholeLog } from './books';
 import {
   closeShift,

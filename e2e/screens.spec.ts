@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { CALL_CHANNEL } from '../shared/api/ipc';
+import type { Request } from '../shared/api/requests';
 import type { BuyAnswer } from '../shared/commands/buy';
-import { CALL_CHANNEL } from '../shared/ipc';
-import type { Request } from '../shared/requests';
 import { call, execute, saveSettings } from './api';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './clerk';
 import { expect, SEASON, sell, test } from './cluster';

@@ -3,11 +3,11 @@ import { witnessFolder } from '../main/site/folders';
 import { loadSite } from '../main/site/load';
 import { Store } from '../main/storage';
 import { Tickets } from '../main/tickets';
-import type { AppliedEntry } from '../shared/appliedEntry';
 import type { KioskId } from '../shared/ballot';
 import { COMMANDS_VERSION } from '../shared/constants';
-import { localityOf } from '../shared/site';
-import type { Founding, Value } from '../shared/values';
+import { localityOf } from '../shared/domain/site';
+import type { AppliedEntry } from '../shared/log/appliedEntry';
+import type { Founding, Value } from '../shared/log/values';
 import type { Cluster } from './cluster';
 
 /** Entries per write to the archive, as in a busy kiosk. */

@@ -1,5 +1,5 @@
 import { contextBridge, ipcRenderer } from 'electron';
-import { type Bridge, CALL_CHANNEL, UPDATE_CHANNEL, type Update } from '../shared/ipc';
+import { type Bridge, CALL_CHANNEL, UPDATE_CHANNEL, type Update } from '../shared/api/ipc';
 
 /** The bridge knows no routes. The main process looks each call up in the route table of its window. */
 const bridge: Bridge = {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { type Bridge, CALL_CHANNEL, UPDATE_CHANNEL } from '../shared/ipc';
+import { type Bridge, CALL_CHANNEL, UPDATE_CHANNEL } from '../shared/api/ipc';
 
 const { exposeInMainWorld, invoke, on } = vi.hoisted(() => ({ exposeInMainWorld: vi.fn(), invoke: vi.fn(), on: vi.fn(() => 'Electron') }));
 vi.mock('electron', () => ({ contextBridge: { exposeInMainWorld }, ipcRenderer: { invoke, on } }));

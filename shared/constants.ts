@@ -1,7 +1,8 @@
 // No schemas here: a starting page loads this file.
+
+import type { Settings } from './api/settings';
+import type { Till } from './api/till';
 import type { KioskId } from './ballot';
-import type { Settings } from './settings';
-import type { Till } from './till';
 
 /** Kiosk ids are whole numbers from 1 to 255. */
 export const KIOSK_ID_MAX = 255;

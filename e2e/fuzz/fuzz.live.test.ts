@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
-import { messageSchema } from '../../shared/messages';
+import { messageSchema } from '../../shared/log/messages';
 import { malformed, SAMPLES } from './messages';
 import { fuzz } from './run';
 import { openSite } from './site';

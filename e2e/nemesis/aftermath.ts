@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusAnswer } from '../../shared/commands/status';
 import { ENDLESS } from './clients';

@@ -1,4 +1,4 @@
-import type { Answer, AppliedReason, EventState, LocalReason, LogEntryView, Reason } from '../../shared/answers';
+import type { Answer, AppliedReason, EventState, LocalReason, LogEntryView, Reason } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyAnswer, BuyItem } from '../../shared/commands/buy';
 import type { CancelAnswer } from '../../shared/commands/cancel';

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { freePorts } from '../../scripts/ports.mjs';
 import type { KioskId } from '../../shared/ballot';
-import type { SiteFile } from '../../shared/site';
+import type { SiteFile } from '../../shared/domain/site';
 import { Clock } from './clock';
 import type { Hosts } from './hosts';
 

@@ -1,8 +1,8 @@
 import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
-import type { Answer } from '../../shared/answers';
+import type { Request } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
-import type { Request } from '../../shared/requests';
 
 /** One connection to each kiosk's local socket. It is opened again after the kiosk has restarted. */
 export class Links {

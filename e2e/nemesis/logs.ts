@@ -1,4 +1,4 @@
-import type { LogEntryView, LoggedCommand } from '../../shared/answers';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import type { Findings } from './findings';

@@ -1,4 +1,4 @@
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { ALPHA } from '../../shared/constants';
 import type { Findings } from './findings';

@@ -1,4 +1,4 @@
-import type { AppliedReason, LoggedCommand, SoldItem } from '../../shared/answers';
+import type { AppliedReason, LoggedCommand, SoldItem } from '../../shared/api/responses';
 import type { RequestId } from '../../shared/commands/fields';
 import { canonicalJson } from '../../shared/hash';
 import type { Code, Findings } from './findings';

@@ -1,5 +1,5 @@
+import type { Request } from '../../shared/api/requests';
 import type { KioskId } from '../../shared/ballot';
-import type { Request } from '../../shared/requests';
 import { type Attempt, attemptOf, type CommandCall, type ShowCall } from './history';
 import type { Links } from './links';
 import { now, type Recorder } from './recorder';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { access, chmod, copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
-import type { SiteFile } from '../../shared/site';
+import type { SiteFile } from '../../shared/domain/site';
 import { Machines } from './netns';
 import { BUILD_MS, dist, output, RELEASE, ROOT } from './release';
 import { asRoot, CLEAN_ROOT, outside, withUsers } from './root';

@@ -1,5 +1,5 @@
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
-import { numeral, quoted } from '../../shared/typedText';
+import { numeral, quoted } from '../../shared/commands/typedText';
 import { fromCaller } from '../site/folders';
 import { ownCommand } from '../site/remedies';
 

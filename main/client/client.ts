@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { type Answer, exitStatus, type ProgressAnswer } from '../../shared/answers';
-import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/commandLine';
+import { isChanging, type Request } from '../../shared/api/requests';
+import { type Answer, exitStatus, type ProgressAnswer } from '../../shared/api/responses';
 import { changesState } from '../../shared/commands';
+import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/commands/commandLine';
+import { answerText, progressText } from '../../shared/commands/output';
 import { CurrencyNeeded } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
-import { NO_CURRENCY } from '../../shared/money';
-import { isChanging, type Request } from '../../shared/requests';
-import { answerText, progressText } from '../../shared/text';
+import { NO_CURRENCY } from '../../shared/domain/money';
 import { findEndpoint } from './address';
 import { Connection } from './connection';
 import type { Output } from './output';

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import net from 'node:net';
-import type { Answer, ProgressAnswer } from '../../shared/answers';
+import type { EndpointReply } from '../../shared/api/endpoint';
+import { type ChangingRequest, isChanging, type Request } from '../../shared/api/requests';
+import type { Answer, ProgressAnswer } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
-import type { EndpointReply } from '../../shared/endpoint';
-import { NO_CURRENCY } from '../../shared/money';
-import { type ChangingRequest, isChanging, type Request } from '../../shared/requests';
+import { NO_CURRENCY } from '../../shared/domain/money';
 import { withTimeout } from '../../shared/timeout';
 import { LineReader } from './lines';
 

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { chmod, rm } from 'node:fs/promises';
 import net from 'node:net';
-import type { Answer } from '../../shared/answers';
+import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from '../../shared/api/endpoint';
+import type { Answer } from '../../shared/api/responses';
+import type { KioskService } from '../../shared/api/service';
 import { requestIdSchema } from '../../shared/commands/fields';
-import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from '../../shared/endpoint';
-import type { KioskService } from '../../shared/service';
-import { describeIssue } from '../../shared/site';
+import { describeIssue } from '../../shared/domain/site';
 import { endpointAddress } from './address';
 import { LineReader } from './lines';
 

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { HELP_TEXT } from '../../shared/commandLine';
+import { HELP_TEXT } from '../../shared/commands/commandLine';
 import { dataFolder, demoSiteFile } from '../site/folders';
 import { findKiosk, loadSite } from '../site/load';
 import { isInstalled, ownCommand } from '../site/remedies';

@@ -1,6 +1,6 @@
-import type { Answer, Refusal } from '../../shared/answers';
+import type { Answer, Refusal } from '../../shared/api/responses';
+import { entryLine, showLines } from '../../shared/commands/output';
 import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../shared/commands/show';
-import { entryLine, showLines } from '../../shared/text';
 
 /** Entries per page of `show`. Small pages let the kiosk sell between them. */
 const SHOW_PAGE = 250;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { REPORTED_MAX } from '../../shared/reserves';
+import { REPORTED_MAX } from '../../shared/domain/reserves';
 import { RESERVE } from '../tickets/testing/office';
 import { order, Rig } from './testing/rig';
 

@@ -1,11 +1,11 @@
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import { RESERVES_VERSION } from '../../shared/constants';
-import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/reserves';
-import type { Command } from '../../shared/values';
+import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
+import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import { reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveParts } from './reserveParts';
+import type { ReserveParts } from './reserveDeps';
 
 /** Unless somebody waits for it, a reserve is closed only after this long with a leader. On a flapping link it stays open. */
 const STEADY_MS = 2_000;

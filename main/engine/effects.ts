@@ -1,13 +1,13 @@
-import type { CommandResult } from '../../shared/answers';
-import type { AppliedEntry } from '../../shared/appliedEntry';
+import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
-import type { JournalRecord } from '../../shared/journal';
-import type { Message } from '../../shared/messages';
-import type { LedgerRecord } from '../../shared/reserves';
-import type { Said } from '../../shared/said';
-import type { Snapshot } from '../../shared/snapshot';
-import type { Command } from '../../shared/values';
+import type { LedgerRecord } from '../../shared/domain/reserves';
+import type { Said } from '../../shared/i18n/messages';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { JournalRecord } from '../../shared/log/journal';
+import type { Message } from '../../shared/log/messages';
+import type { Snapshot } from '../../shared/log/snapshot';
+import type { Command } from '../../shared/log/values';
 import type { Input, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 

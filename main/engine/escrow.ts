@@ -1,14 +1,14 @@
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
-import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/reserves';
-import type { Command } from '../../shared/values';
+import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/domain/reserves';
+import type { Command } from '../../shared/log/values';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';
 import type { Event } from './effects';
 import { LedgerWriter } from './ledgerWriter';
 import { Recalls } from './recalls';
-import type { ReserveParts } from './reserveParts';
+import type { ReserveParts } from './reserveDeps';
 import { Seller } from './seller';
 
 /** What a kiosk has to know after a power cut to sell alone: its reserve and its membership, the prices, the clerks and their drawers. */

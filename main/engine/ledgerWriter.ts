@@ -1,8 +1,8 @@
-import type { CommandResult } from '../../shared/answers';
-import type { LedgerRecord } from '../../shared/reserves';
-import type { Command } from '../../shared/values';
+import type { CommandResult } from '../../shared/api/responses';
+import type { LedgerRecord } from '../../shared/domain/reserves';
+import type { Command } from '../../shared/log/values';
 import type { Ledger } from '../tickets';
-import type { ReserveParts } from './reserveParts';
+import type { ReserveParts } from './reserveDeps';
 
 /** The one writer of the ledger. It holds back every answer until the records before it are durable. One write runs at a time. */
 export class LedgerWriter {

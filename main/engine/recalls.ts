@@ -1,10 +1,10 @@
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import type { RequestId } from '../../shared/commands/fields';
-import type { Reserve } from '../../shared/reserves';
-import type { Command } from '../../shared/values';
+import type { Reserve } from '../../shared/domain/reserves';
+import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import type { Ledger, Recalling } from '../tickets';
-import type { ReserveParts } from './reserveParts';
+import type { ReserveParts } from './reserveDeps';
 
 /** A command waits this long for the reserve of a kiosk that is not reached. */
 const RECALL_MS = 1_000;

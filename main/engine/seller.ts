@@ -1,12 +1,12 @@
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
-import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/reserves';
-import { say } from '../../shared/said';
-import type { Command } from '../../shared/values';
+import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/reserves';
+import { say } from '../../shared/i18n/messages';
+import type { Command } from '../../shared/log/values';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';
 import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveParts } from './reserveParts';
+import type { ReserveParts } from './reserveDeps';
 
 /** A buy waits until the kiosk has been without a leader for this long. It is less than the time after which a client hears `no_majority`. */
 const ALONE_MS = 500;

@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { demoSiteFile, fromCaller } from '../site/folders';
 import { ownCommand } from '../site/remedies';
-import { type MetricsAddress, readMetricsAddress } from './metricsAddress';
+import { type MetricsAddress, readMetricsAddress } from '../status/metricsAddress';
 
 export interface KioskArguments {
   readonly kiosk: KioskId;

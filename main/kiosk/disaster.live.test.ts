@@ -1,7 +1,7 @@
 import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Answer } from '../../shared/answers';
+import type { Answer } from '../../shared/api/responses';
 import type { BuyAnswer } from '../../shared/commands/buy';
 import type { ShowAnswer } from '../../shared/commands/show';
 import { Processes } from './testing/processes';

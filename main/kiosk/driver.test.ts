@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { SAMPLES } from '../../e2e/fuzz/messages';
-import type { AppliedEntry } from '../../shared/appliedEntry';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { ALPHA, COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import { commandsOf } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
-import { commandsOf } from '../../shared/values';
 import { type Effect, Engine, type Event, type Stop, TICK_MS } from '../engine';
 import { Tickets } from '../tickets';
 import { Driver, type DriverPorts } from './driver';

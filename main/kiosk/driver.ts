@@ -1,7 +1,7 @@
-import type { JournalRecord } from '../../shared/journal';
-import type { LedgerRecord } from '../../shared/reserves';
-import type { Snapshot } from '../../shared/snapshot';
-import type { Command } from '../../shared/values';
+import type { LedgerRecord } from '../../shared/domain/reserves';
+import type { JournalRecord } from '../../shared/log/journal';
+import type { Snapshot } from '../../shared/log/snapshot';
+import type { Command } from '../../shared/log/values';
 import { type Effect, type Engine, type Event, TICK_MS } from '../engine';
 import { CROWD, CROWD_MAX } from './timing';
 

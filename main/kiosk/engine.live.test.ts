@@ -1,11 +1,11 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Answer } from '../../shared/answers';
+import type { Request } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
 import type { ShowAnswer } from '../../shared/commands/show';
 import type { StatusAnswer } from '../../shared/commands/status';
-import type { JournalRecord } from '../../shared/journal';
-import type { Request } from '../../shared/requests';
+import type { JournalRecord } from '../../shared/log/journal';
 import { witnessFolder } from '../site/folders';
 import { scan } from '../storage/line';
 import { Processes } from './testing/processes';

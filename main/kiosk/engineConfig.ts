@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { type KioskSpec, localityOf } from '../../shared/site';
+import { type KioskSpec, localityOf } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
 import { serialOf } from '../site/load';
+import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
 import { Tickets } from '../tickets';
-import type { SiteFiles } from './siteFiles';
 import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from './timing';
 
 /** Each run counts its heartbeat rounds from a random multiple of this. One run uses up less in years. */

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { killSelfAfter } from '../childProcess';
+import { LogFile } from '../status/logFile';
 import { endLog, FATAL_STATUS, failStop, keepLog, log, withoutSecrets } from './failStop';
-import { LogFile } from './logFile';
 import { STOP_KILL_MS } from './timing';
 
 vi.mock('../childProcess');

@@ -1,5 +1,5 @@
 import { killSelfAfter } from '../childProcess';
-import type { LogFile } from './logFile';
+import type { LogFile } from '../status/logFile';
 import { STOP_KILL_MS } from './timing';
 
 /** Exit status after an internal error. */

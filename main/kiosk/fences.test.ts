@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { said } from '../../shared/said';
+import { said } from '../../shared/i18n/messages';
 import { readFences, writeFences } from '../storage';
 import { Fences } from './fences';
 import { FENCE_MS } from './timing';

@@ -1,5 +1,5 @@
 import type { Slot } from '../../shared/ballot';
-import type { Said } from '../../shared/said';
+import type { Said } from '../../shared/i18n/messages';
 import type { Fence, FenceKind, FencesByKind } from '../storage';
 import { FENCE_MS } from './timing';
 

@@ -2,10 +2,10 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { freePorts } from '../../scripts/ports.mjs';
-import type { Answer } from '../../shared/answers';
+import type { Request } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
 import type { ShowAnswer } from '../../shared/commands/show';
 import type { StatusAnswer } from '../../shared/commands/status';
-import type { Request } from '../../shared/requests';
 import { Processes } from './testing/processes';
 
 /** Members change and move while a site of real kiosks sells. */

@@ -1,7 +1,7 @@
+import { LogFile } from '../status/logFile';
 import { readKioskArguments } from './arguments';
 import { endLog, failStop, keepLog, limitShutdown, log } from './failStop';
 import { startKiosk } from './index';
-import { LogFile } from './logFile';
 
 /** A kiosk without a window: `npm run kiosk -- <kiosk_id> --headless`. */
 

@@ -1,41 +1,44 @@
+import type { ChosenPrinter } from '../../shared/api/printing';
+import type { KioskService, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import type { ChosenPrinter } from '../../shared/printing';
-import type { ReserveView } from '../../shared/reserves';
-import { englishOf, type Said, said, saidOf, told } from '../../shared/said';
-import type { KioskService, KioskView } from '../../shared/service';
-import { type KioskSpec, type Locality, localityOf } from '../../shared/site';
+import type { ReserveView } from '../../shared/domain/reserves';
+import { type KioskSpec, type Locality, localityOf } from '../../shared/domain/site';
+import { englishOf, type Said, said, saidOf, told } from '../../shared/i18n/messages';
+import type { HeldBack } from '../../shared/log/values';
 import { TimeoutError, withTimeout } from '../../shared/timeout';
-import type { HeldBack } from '../../shared/values';
 import { APP_VERSION } from '../../shared/version';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Event, type Stop } from '../engine';
+import { HistoryExchange } from '../history/exchange';
+import { History } from '../history/history';
+import { Links } from '../mesh/links';
 import type { ReplicaView } from '../paxos';
+import type { Reports } from '../reports/reports';
+import type { Actions } from '../requests/actions';
+import { writeCode } from '../requests/codes';
+import type { PrintPort } from '../requests/handlers/reprint';
+import { Requests } from '../requests/requests';
+import type { ClerkSession } from '../requests/session';
+import { UnprintedSales } from '../requests/unprintedSales';
 import { dataFolder, witnessFolder } from '../site/folders';
 import { type Loaded, refused } from '../site/load';
+import { type Files, readSiteFiles, SiteFiles } from '../site/siteFiles';
+import { clockWarning } from '../status/clockWarning';
+import { localityWarning } from '../status/locality';
+import { Meter } from '../status/meter';
+import { type Metrics, startMetrics } from '../status/metrics';
+import type { MetricsAddress } from '../status/metricsAddress';
+import { lostReserveWarning, reserveAlarms, reserveViews } from '../status/reserveViews';
+import { viewOf } from '../status/view';
+import { ViewFeed } from '../status/viewFeed';
 import { type FencesByKind, readFences, type Store, writeFences } from '../storage';
 import { findStalledWrite } from '../storage/files';
-import type { Actions } from './actions';
-import type { ClerkSession } from './clerkSession';
-import { clockWarning } from './clockWarning';
-import { writeCode } from './codes';
-import type { PrintPort } from './commands/reprint';
 import { Driver, type DriverPorts } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { Fences } from './fences';
-import { History } from './history';
-import { HistoryExchange } from './historyExchange';
-import { Links } from './links';
-import { localityWarning } from './locality';
-import { Meter } from './meter';
-import { type Metrics, startMetrics } from './metrics';
-import type { MetricsAddress } from './metricsAddress';
 import { openStore } from './openStore';
-import type { Reports } from './reports';
-import { Requests } from './requests';
-import { lostReserveWarning, reserveAlarms, reserveViews } from './reserveViews';
-import { SalesGuard } from './salesGuard';
-import { type Files, readSiteFiles, SiteFiles } from './siteFiles';
+import { SalesGuard } from './splitBrainGuard';
 import {
   EXIT_MS,
   HAND_OVER_MS,
@@ -47,9 +50,6 @@ import {
   UPKEEP_MS,
   WRITE_STALLED_MS,
 } from './timing';
-import { UnprintedSales } from './unprintedSales';
-import { viewOf } from './view';
-import { ViewFeed } from './viewFeed';
 
 export interface KioskOptions {
   readonly kiosk: KioskId;

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, type TestContext } from 'vitest';
-import type { Answer } from '../../shared/answers';
+import type { Answer } from '../../shared/api/responses';
 import type { StatusAnswer } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from './testing/disks';

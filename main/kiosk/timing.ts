@@ -48,8 +48,6 @@ export const EXIT_MS = 20;
 export const STARTING_MS = 1_000;
 /** How often the site file, the certificate and the links with removed kiosks are checked. */
 export const UPKEEP_MS = 2_000;
-/** `add_kiosk` waits at most this long for the site file. */
-export const SITE_FILE_MS = 2_000;
 /** The search of the local network starts this much later, since other things are more urgent. */
 export const NEARBY_AFTER_MS = 500;
 /** A linked kiosk that was heard within this time runs, however seldom a quiet site speaks. */

@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
-import { type Said, said } from '../../shared/said';
-import { certificateName } from '../../shared/site';
+import { certificateName } from '../../shared/domain/site';
+import { type Said, said } from '../../shared/i18n/messages';
 import { admit, commonName, serialOf } from './admission';
 import type { Names } from './names';
 import type { LinkPorts, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';

@@ -2,10 +2,10 @@ import https from 'node:https';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
-import type { Hello } from '../../shared/messages';
-import { englishOf, type Said, said } from '../../shared/said';
+import { englishOf, type Said, said } from '../../shared/i18n/messages';
+import type { Hello } from '../../shared/log/messages';
 import { admit } from './admission';
-import { Gate } from './gate';
+import { Gate } from './connectionLimiter';
 import type { LinkPorts, MeshOptions, TlsFiles } from './options';
 import { certificateFault, isTooLarge, tooLarge } from './refusals';
 import {

@@ -1,8 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
+import { describeIssue } from '../../shared/domain/site';
+import type { Said } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { type Hello, logStatusSchema, type Message, messageSchema } from '../../shared/messages';
-import type { Said } from '../../shared/said';
-import { describeIssue } from '../../shared/site';
+import { type Hello, logStatusSchema, type Message, messageSchema } from '../../shared/log/messages';
 import { Dialer } from './dialer';
 import { Listener } from './listener';
 import { Names } from './names';

@@ -1,9 +1,9 @@
 import type { KeyObject } from 'node:crypto';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { plainMoney } from '../../shared/money';
-import { saidOfNote } from '../../shared/reserveWords';
-import { englishOf } from '../../shared/said';
+import { plainMoney } from '../../shared/domain/money';
+import { englishOf } from '../../shared/i18n/messages';
+import { saidOfNote } from '../../shared/i18n/reserveText';
 import { fromCaller } from '../site/folders';
 import { loadSite } from '../site/load';
 import type { Output } from '../site/program';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import type { AppliedEntry } from '../../shared/appliedEntry';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { APP_VERSION } from '../../shared/version';
 import { fromCaller } from '../site/folders';
 import type { Output } from '../site/program';

@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { REPORTED_MAX, type ReserveSale } from '../../shared/reserves';
-import type { Value } from '../../shared/values';
+import { REPORTED_MAX, type ReserveSale } from '../../shared/domain/reserves';
+import type { Value } from '../../shared/log/values';
 import { type Loaded, refused } from '../site/load';
-import { ASIDE } from '../storage/aside';
 import { LEDGER, readLedger } from '../storage/ledgerFile';
+import { ASIDE } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**

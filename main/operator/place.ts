@@ -1,5 +1,5 @@
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
-import type { KioskSpec, SiteFile } from '../../shared/site';
+import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { dataFolder, demoSiteFile, fromCaller } from '../site/folders';
 import { findKiosk, type Loaded, loadSite } from '../site/load';
 

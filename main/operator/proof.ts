@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import type { CommandResult, LogEntryView } from '../../shared/answers';
-import type { AppliedEntry } from '../../shared/appliedEntry';
+import type { CommandResult, LogEntryView } from '../../shared/api/responses';
 import { ballotSchema, type Slot } from '../../shared/ballot';
+import { entryLine } from '../../shared/commands/output';
+import { heldIn } from '../../shared/domain/holds';
+import { NO_CURRENCY } from '../../shared/domain/money';
+import type { Note, ReserveSale } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
-import { heldIn } from '../../shared/holds';
-import { NO_CURRENCY } from '../../shared/money';
-import type { Note, ReserveSale } from '../../shared/reserves';
-import { entryLine } from '../../shared/text';
-import { valueSchema } from '../../shared/values';
-import { logEntryView } from '../kiosk/logEntryView';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import { valueSchema } from '../../shared/log/values';
+import { logEntryView } from '../history/logEntryView';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
 import { planImports, unreportedIn } from './offlineSales';
 

@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { Ballot } from '../../shared/ballot';
-import { commandsOf, type Member, type Recovery, type Value } from '../../shared/values';
-import { recoveryAfter } from '../kiosk/salesGuard';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import { commandsOf, type Member, type Recovery, type Value } from '../../shared/log/values';
+import { recoveryAfter } from '../kiosk/splitBrainGuard';
 import { fromCaller, witnessFolder } from '../site/folders';
 import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { AppliedEntry } from '../../shared/appliedEntry';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { expectMode } from '../../shared/testing/platform';
 import { newCode } from '../site/seal';
 import { audit } from './audit';

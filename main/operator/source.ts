@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import type { ReserveSale } from '../../shared/reserves';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import { readArchive, SnapshotFolder } from '../storage';
 import { type ExportHead, type ExportTail, openExport } from './exportFile';
 import { readOfflineSales } from './offlineSales';

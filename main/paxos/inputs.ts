@@ -1,9 +1,9 @@
+import type { FoundingWait } from '../../shared/api/service';
 import type { ChangeCommand } from '../../shared/commands/change';
-import type { JournalRecord } from '../../shared/journal';
-import type { Said } from '../../shared/said';
-import type { FoundingWait } from '../../shared/service';
-import type { EventSpec, Locality } from '../../shared/site';
-import type { HeldBack } from '../../shared/values';
+import type { EventSpec, Locality } from '../../shared/domain/site';
+import type { Said } from '../../shared/i18n/messages';
+import type { JournalRecord } from '../../shared/log/journal';
+import type { HeldBack } from '../../shared/log/values';
 import type { Remembered } from './durable';
 import type { LogStart } from './log';
 import type { Ballot, Command, Incarnation, KioskId, Member, Message, RequestId, Role, Slot, Snapshot, Value } from './types';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { said } from '../../shared/said';
+import { said } from '../../shared/i18n/messages';
 import { Outbox } from './outbox';
 import type { Snapshot } from './types';
 

@@ -1,4 +1,4 @@
-import type { Said } from '../../shared/said';
+import type { Said } from '../../shared/i18n/messages';
 import type { Envelope, Lsn, Millis, Ready, WriteRequest } from './inputs';
 import type { JournalRecord, KioskId, Message, RequestId, Slot, Snapshot } from './types';
 

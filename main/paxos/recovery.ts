@@ -1,5 +1,5 @@
 import { invariant } from '../../shared/invariant';
-import { commandsOf, type HeldBack, NO_OP, type Recovery, type Value } from '../../shared/values';
+import { commandsOf, type HeldBack, NO_OP, type Recovery, type Value } from '../../shared/log/values';
 import type { Core } from './core';
 import { sameIdentity } from './quorum';
 import type { Slot } from './types';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
+import type { Command } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
-import type { Command } from '../../shared/values';
 import { cancelledBy } from '../tickets';
 import { type Input, type Peer, Replica, type ReplicaConfig } from './index';
 import type { JournalRecord, Member, Message, Value } from './types';

@@ -1,4 +1,4 @@
-import { commandsOf } from '../../shared/values';
+import { commandsOf } from '../../shared/log/values';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';

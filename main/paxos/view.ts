@@ -1,7 +1,7 @@
+import type { Founding } from './bootstrap';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Founding } from './founding';
 import type { Millis, ReplicaView } from './inputs';
 import type { Leadership } from './leadership';
 import type { KioskId } from './types';

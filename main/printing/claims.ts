@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import type { Reason } from '../../shared/answers';
+import type { Reason } from '../../shared/api/responses';
+import { needsNetwork, type QueueParts } from './deps';
 import type { Jobs } from './jobs';
-import { needsNetwork, type QueueParts } from './parts';
 import type { PrintJob } from './records';
 import { same, type TicketName } from './ticketNames';
 

@@ -1,7 +1,7 @@
-import type { Refusal } from '../../shared/answers';
-import type { PrintReason } from '../../shared/printing';
+import type { PrintReason } from '../../shared/api/printing';
+import type { Refusal } from '../../shared/api/responses';
+import { needsNetwork, type QueueParts } from './deps';
 import type { Jobs } from './jobs';
-import { needsNetwork, type QueueParts } from './parts';
 import type { PrintJob } from './records';
 import { markOf } from './ticketNames';
 

@@ -1,6 +1,6 @@
 import type { Group } from '@sealsystems/ipp';
-import type { Paper, PrinterState, PrinterView } from '../../shared/printing';
-import { said } from '../../shared/said';
+import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
+import { said } from '../../shared/i18n/messages';
 import { ask, groups, NoAnswer, statusIsOk } from './ipp';
 import type { SpooledState, Spooler, Submission, Submitted } from './spooler';
 

@@ -1,4 +1,4 @@
-import { isOnItsWay, type PrintState } from '../../shared/printing';
+import { isOnItsWay, type PrintState } from '../../shared/api/printing';
 import type { PrintJob, Records } from './records';
 
 /** The jobs of a print queue, oldest first. A job is changed on disk before it is changed in memory. */

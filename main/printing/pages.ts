@@ -1,6 +1,6 @@
-import type { TicketDocument } from '../../shared/ipc';
-import type { Paper, PrintLanguage } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
+import type { TicketDocument } from '../../shared/api/ipc';
+import type { Paper, PrintLanguage } from '../../shared/api/printing';
+import type { SaleView } from '../../shared/api/service';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { line } from './svg';

@@ -1,4 +1,4 @@
-import type { PrintChoice, PrinterState, PrinterView } from '../../shared/printing';
+import type { PrintChoice, PrinterState, PrinterView } from '../../shared/api/printing';
 import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';
 

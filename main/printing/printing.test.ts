@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { PRINT_LANGUAGES } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
+import { PRINT_LANGUAGES } from '../../shared/api/printing';
+import type { SaleView } from '../../shared/api/service';
 import { type PageParts, ticketDocuments } from './index';
 import { renderJob, sheets } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { widthOf } from './svg';
+import { amount, WORDS } from './texts';
 import { ticketSvg } from './ticket';
-import { amount, WORDS } from './words';
 
 const PARTS: PageParts = {
   site: { uid: 'uid00000', id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },

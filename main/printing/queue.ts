@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { asksClerk, type Paper, type PrintAnswerKind, type PrintChoice, type PrintQueueView } from '../../shared/printing';
-import { said, saidOf, told } from '../../shared/said';
+import { asksClerk, type Paper, type PrintAnswerKind, type PrintChoice, type PrintQueueView } from '../../shared/api/printing';
+import { said, saidOf, told } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
+import { needsNetwork, type PrintOrder, type QueueParts } from './deps';
 import { isWritten, writePdf } from './folder';
 import { Jobs } from './jobs';
-import { needsNetwork, type PrintOrder, type QueueParts } from './parts';
 import { Printers } from './printers';
 import type { PrintJob, Records } from './records';
 import { holds, isSettled, isVoid, type TicketName } from './ticketNames';

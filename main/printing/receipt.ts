@@ -1,9 +1,9 @@
-import type { PrintLanguage } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
-import { ticketRanges } from '../../shared/ticketWords';
+import type { PrintLanguage } from '../../shared/api/printing';
+import type { SaleView } from '../../shared/api/service';
+import { ticketRanges } from '../../shared/i18n/ticketText';
 import { box, fitted, INK, line, PAPER, text, widthOf } from './svg';
+import { amount, dateOf, timeOf, WORDS, type Words } from './texts';
 import { oneLine, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
-import { amount, dateOf, timeOf, WORDS, type Words } from './words';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
 const HEIGHT = TICKET_HEIGHT_MM * 10;

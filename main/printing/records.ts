@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { z } from 'zod';
+import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
 import { saleIdSchema } from '../../shared/commands/fields';
-import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/printing';
-import { ENGLISH, type SaidCode, told } from '../../shared/said';
-import { nameIdSchema } from '../../shared/site';
+import { nameIdSchema } from '../../shared/domain/site';
+import { ENGLISH, type SaidCode, told } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */

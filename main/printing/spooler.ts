@@ -1,5 +1,5 @@
-import type { Paper, PrinterView } from '../../shared/printing';
-import type { Said } from '../../shared/said';
+import type { Paper, PrinterView } from '../../shared/api/printing';
+import type { Said } from '../../shared/i18n/messages';
 
 /** The state of a job that a spooler knows. */
 export type SpooledState =

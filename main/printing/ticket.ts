@@ -1,7 +1,7 @@
-import type { PrintLanguage } from '../../shared/printing';
-import type { SaleView } from '../../shared/service';
+import type { PrintLanguage } from '../../shared/api/printing';
+import type { SaleView } from '../../shared/api/service';
 import { box, escapeXml, fitted, INK, line, PAPER, qr, type Style, text, widthOf, wrapped } from './svg';
-import { dateOf, money, timeOf, WORDS, type Words } from './words';
+import { dateOf, money, timeOf, WORDS, type Words } from './texts';
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;

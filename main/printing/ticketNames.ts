@@ -1,4 +1,4 @@
-import type { SaleView } from '../../shared/service';
+import type { SaleView } from '../../shared/api/service';
 import type { PrintJob } from './records';
 
 /** A ticket of a known sale. */

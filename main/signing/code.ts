@@ -1,8 +1,8 @@
 import { createHash, type KeyObject, sign, verify } from 'node:crypto';
-import { CODE_PREFIX, type TicketCode } from '../../shared/codes';
 import { saleIdSchema, saleSecretSchema } from '../../shared/commands/fields';
-import { say, type Words } from '../../shared/said';
-import { nameIdSchema } from '../../shared/site';
+import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { nameIdSchema } from '../../shared/domain/site';
+import { say, type Words } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
 
 /** A site's key for signing tickets. With the private half, anybody can make tickets that pass a check without the log. */

@@ -5,7 +5,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { TicketCode } from '../../shared/codes';
+import type { TicketCode } from '../../shared/domain/codes';
 import { loadSite, siteFileIn } from '../site/load';
 import { runSite } from '../site/program';
 import { loadTicketKey } from '../site/ticketKeys';

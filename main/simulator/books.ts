@@ -1,4 +1,4 @@
-import type { CommandResult, SoldItem } from '../../shared/answers';
+import type { CommandResult, SoldItem } from '../../shared/api/responses';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { EventAction } from '../../shared/commands/event';
@@ -6,8 +6,8 @@ import type { RequestId } from '../../shared/commands/fields';
 import type { HoldCommand, HoldResult } from '../../shared/commands/hold';
 import type { PaymentResult } from '../../shared/commands/payment';
 import type { VoidCommand, VoidResult } from '../../shared/commands/void';
-import type { Numbers, ReserveSale } from '../../shared/reserves';
-import type { Command } from '../../shared/values';
+import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
+import type { Command } from '../../shared/log/values';
 import { demand } from './violation';
 
 interface SoldSale {

@@ -1,12 +1,12 @@
-import type { CommandResult } from '../../shared/answers';
-import type { AppliedEntry } from '../../shared/appliedEntry';
+import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { ALPHA } from '../../shared/constants';
 import { canonicalJson } from '../../shared/hash';
-import type { JournalRecord } from '../../shared/journal';
-import type { Message } from '../../shared/messages';
-import type { Snapshot } from '../../shared/snapshot';
-import { type Command, commandsOf, type Member } from '../../shared/values';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { JournalRecord } from '../../shared/log/journal';
+import type { Message } from '../../shared/log/messages';
+import type { Snapshot } from '../../shared/log/snapshot';
+import { type Command, commandsOf, type Member } from '../../shared/log/values';
 import type { Committed } from '../paxos';
 import { Books } from './books';
 import type { SimulatedKiosk } from './kiosk';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import type { JournalRecord } from '../../shared/journal';
+import type { JournalRecord } from '../../shared/log/journal';
 import type { EngineRules } from '../engine';
 import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';

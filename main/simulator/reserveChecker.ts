@@ -1,10 +1,10 @@
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { LendCommand, LendResult } from '../../shared/commands/lend';
 import type { Report } from '../../shared/commands/settle';
-import type { Message } from '../../shared/messages';
-import type { Numbers, ReserveSale } from '../../shared/reserves';
-import { type Command, commandsOf } from '../../shared/values';
+import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
+import type { Message } from '../../shared/log/messages';
+import { type Command, commandsOf } from '../../shared/log/values';
 import type { Tickets } from '../tickets';
 import { type Books, ticketNames } from './books';
 import type { SimulatedKiosk } from './kiosk';

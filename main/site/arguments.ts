@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
-import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/site';
+import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { AUTHORITY_DAYS } from './authority';
 import { ownCommand } from './remedies';
 

@@ -3,7 +3,7 @@ import { randomBytes, webcrypto } from 'node:crypto';
 import net from 'node:net';
 import * as x509 from '@peculiar/x509';
 import type { KioskId } from '../../shared/ballot';
-import { certificateName } from '../../shared/site';
+import { certificateName } from '../../shared/domain/site';
 
 x509.cryptoProvider.set(webcrypto as unknown as Crypto);
 

@@ -2,7 +2,7 @@ import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import { readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/site';
+import { type EventSpec, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
 import { makeSiteFolder, writeKey } from './files';

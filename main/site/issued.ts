@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { certificateName, type SiteFile } from '../../shared/site';
+import { certificateName, type SiteFile } from '../../shared/domain/site';
 import { writeDurably } from '../storage/files';
 import { readIfThere } from './files';
 import { authorityFolder } from './load';

@@ -2,8 +2,8 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { englishOf, type Said, saidOf } from '../../shared/said';
-import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../../shared/site';
+import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
+import { englishOf, type Said, saidOf } from '../../shared/i18n/messages';
 import { filesAnew, isInstalled, ownCommand, renewal } from './remedies';
 
 /** A value, or a message that says why there is none. */

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { plainMoney } from '../../shared/money';
-import type { SiteFile } from '../../shared/site';
+import { plainMoney } from '../../shared/domain/money';
+import type { SiteFile } from '../../shared/domain/site';
 import { eventOf, readSiteArguments, SITE_HELP, type SiteCommand } from './arguments';
 import { checkSite } from './check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from './create';

@@ -1,10 +1,10 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { z } from 'zod';
-import { PROVISIONING_MAX_LENGTH } from '../../shared/assistant';
+import { PROVISIONING_MAX_LENGTH } from '../../shared/api/assistant';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
-import { said } from '../../shared/said';
-import { siteIdSchema, siteSchema } from '../../shared/site';
+import { siteIdSchema, siteSchema } from '../../shared/domain/site';
+import { said } from '../../shared/i18n/messages';
 import { makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { makeSiteFolder, readIfThere, writeKey } from './files';

@@ -3,7 +3,7 @@ import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } fro
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { parseSite, type SiteFile } from '../../shared/site';
+import { parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { createAuthority, createKioskCertificate } from './authority';
 import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, serialOf, siteFileIn } from './load';

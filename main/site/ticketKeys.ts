@@ -2,7 +2,7 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { type Said, said } from '../../shared/said';
+import { type Said, said } from '../../shared/i18n/messages';
 import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
 import { readIfThere, writeKey } from './files';

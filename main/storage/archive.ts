@@ -1,9 +1,9 @@
 import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import type { AppliedEntry } from '../../shared/appliedEntry';
 import type { Slot } from '../../shared/ballot';
+import { said } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { said } from '../../shared/said';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
 import { asciiJson, lineBytes, linesOf, scan, writeLine } from './line';

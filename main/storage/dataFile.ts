@@ -1,8 +1,8 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { type FileHandle, open, readFile, rm, stat } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
+import { said } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { said } from '../../shared/said';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, retryWhileBusy, sizeOf, syncFile, writeDurably } from './files';
 import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';

@@ -1,4 +1,4 @@
-import { type FileWork, type Said, said, Told } from '../../shared/said';
+import { type FileWork, type Said, said, Told } from '../../shared/i18n/messages';
 
 /** Why a data folder can't be used (any longer). */
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { ENGLISH, type SaidCode, said } from '../../shared/said';
+import { ENGLISH, type SaidCode, said } from '../../shared/i18n/messages';
 import { ioError } from './errors';
 import { sizeOf, writeDurably } from './files';
 

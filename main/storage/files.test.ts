@@ -66,14 +66,14 @@ it('leaves the old file and nothing else after a failure', async () => {
 const HARMLESS = /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
 /** The modules that do something other than write a whole file, and what they need for it. */
 const EXCEPTIONS = {
-  'kiosk/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
+  'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'operator/doctor/checks.ts': ['open'], // measures the disk
   'operator/sealedFile.ts': ['open'], // reads
   'storage/archive.ts': ['open', 'rename'], // appends and seals
-  'storage/aside.ts': ['rename'], // moves
+  'storage/quarantine.ts': ['rename'], // moves
   'storage/collection.ts': ['truncate'], // undoes a failed write
   'storage/dataFile.ts': ['open'], // syncs what NeDB writes
-  'storage/witness.ts': ['open'], // overwrites a number in place
+  'storage/highWaterMark.ts': ['open'], // overwrites a number in place
   'window/profile.ts': ['writeFileSync'], // probes the disk
 };
 

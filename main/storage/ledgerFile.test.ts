@@ -2,7 +2,7 @@ import { cp, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/pro
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LedgerRecord } from '../../shared/reserves';
+import type { LedgerRecord } from '../../shared/domain/reserves';
 import { skipOnWindows } from '../../shared/testing/platform';
 import { Store } from './store';
 

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/reserves';
+import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
 import { cutAside, FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
+import { filesOf } from './highWaterMark';
 import { scan } from './line';
-import { filesOf } from './witness';
 
 export const LEDGER = 'ledger.db';
 const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;

@@ -1,10 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import type { AppliedEntry } from '../../shared/appliedEntry';
 import { type Ballot, compareBallots, type Slot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
-import type { JournalRecord, PersistedState } from '../../shared/journal';
-import type { Snapshot, SnapshotPart } from '../../shared/snapshot';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { JournalRecord, PersistedState } from '../../shared/log/journal';
+import type { Snapshot, SnapshotPart } from '../../shared/log/snapshot';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { Random } from '../simulator/random';

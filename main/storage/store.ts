@@ -2,19 +2,19 @@ import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import type { LedgerRecord } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import type { JournalRecord, PersistedState } from '../../shared/journal';
-import type { LedgerRecord } from '../../shared/reserves';
-import type { Snapshot } from '../../shared/snapshot';
-import { commandsOf } from '../../shared/values';
+import type { JournalRecord, PersistedState } from '../../shared/log/journal';
+import type { Snapshot } from '../../shared/log/snapshot';
+import { commandsOf } from '../../shared/log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
-import { RETIRED, retire, retirement, setAside } from './aside';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { ioError, StorageError } from './errors';
 import { FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
+import { hadSales, noteSales, Witness, type Witnessed } from './highWaterMark';
 import {
   type Head,
   JOURNAL_VERSION,
@@ -29,8 +29,8 @@ import {
 } from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
+import { RETIRED, retire, retirement, setAside } from './quarantine';
 import { SnapshotFolder } from './snapshots';
-import { hadSales, noteSales, Witness, type Witnessed } from './witness';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS = 5_000;

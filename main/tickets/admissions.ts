@@ -1,4 +1,4 @@
-import type { Admission } from '../../shared/answers';
+import type { Admission } from '../../shared/api/responses';
 import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 

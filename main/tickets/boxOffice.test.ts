@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import type { GateAction } from '../../shared/commands/admit';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { ShiftAction } from '../../shared/commands/shift';
-import type { Day } from '../../shared/day';
-import type { Gate } from '../../shared/gate';
-import type { Payment } from '../../shared/payment';
-import type { Command } from '../../shared/values';
+import type { Day } from '../../shared/domain/day';
+import type { Gate } from '../../shared/domain/gate';
+import type { Payment } from '../../shared/domain/payment';
+import type { Command } from '../../shared/log/values';
 import { batch, buy, event, founding } from './fixtures';
 import { Tickets } from './index';
 

@@ -1,4 +1,4 @@
-import type { Clerk } from '../../shared/clerks';
+import type { Clerk } from '../../shared/domain/clerks';
 
 /**
  * The clerks of the site. The kiosk where a PIN is typed checks it. The log only has the list, so that a removed clerk is refused

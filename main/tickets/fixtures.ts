@@ -1,8 +1,8 @@
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
-import type { EventSpec } from '../../shared/site';
+import type { EventSpec } from '../../shared/domain/site';
+import type { Command, Founding, Value } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
-import type { Command, Founding, Value } from '../../shared/values';
 
 /** A pool with two categories, adult (12.00) and child (5.00). */
 export function event(id: string, capacity: number): EventSpec {

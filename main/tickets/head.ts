@@ -1,9 +1,9 @@
 import type { Slot } from '../../shared/ballot';
-import type { Clerk } from '../../shared/clerks';
+import type { Clerk } from '../../shared/domain/clerks';
+import type { ReservesState } from '../../shared/domain/reserves';
+import type { SumsByKind } from '../../shared/domain/shifts';
+import { describeIssue, type Locality } from '../../shared/domain/site';
 import { InvariantError, invariant } from '../../shared/invariant';
-import type { ReservesState } from '../../shared/reserves';
-import type { SumsByKind } from '../../shared/shifts';
-import { describeIssue, type Locality } from '../../shared/site';
 import {
   type MembershipEntry,
   type OpenShift,
@@ -12,7 +12,7 @@ import {
   type SnapshotPart,
   type SnapshotPartKind,
   snapshotHeadSchema,
-} from '../../shared/snapshot';
+} from '../../shared/log/snapshot';
 import type { PoolState } from './pool';
 
 /** Version of the commands, unless the log says otherwise. */

@@ -1,5 +1,5 @@
 import type { Hold } from '../../shared/commands/fields';
-import { momentOf } from '../../shared/life';
+import { momentOf } from '../../shared/domain/eventTimes';
 
 /** Tickets of one event that are held for somebody until a time. They have no numbers before they are sold. */
 export class Holds {

@@ -1,8 +1,8 @@
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import type { Hold } from '../../shared/commands/fields';
+import { type EventTimes, isOver, salesEndOf } from '../../shared/domain/eventTimes';
+import type { CategorySpec, EventSpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
-import { type EventTimes, isOver, salesEndOf } from '../../shared/life';
-import type { CategorySpec, EventSpec } from '../../shared/site';
 import { Holds } from './holds';
 
 /** A reserve takes at most one in this many of the available tickets, so reserves shrink with the pool. */

@@ -1,7 +1,7 @@
-import type { AppliedReason, CommandResult } from '../../shared/answers';
+import type { AppliedReason, CommandResult } from '../../shared/api/responses';
 import { loggedDefinitionOf } from '../../shared/commands';
-import { say, type Words } from '../../shared/said';
-import type { Command } from '../../shared/values';
+import { say, type Words } from '../../shared/i18n/messages';
+import type { Command } from '../../shared/log/values';
 import type { Pool } from './pool';
 import { type Sale, saleId } from './sales';
 

@@ -1,7 +1,7 @@
 import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE } from '../../shared/constants';
-import { byDate } from '../../shared/life';
-import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/reserves';
+import { byDate } from '../../shared/domain/eventTimes';
+import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
 import type { Pool } from './pool';
 import type { Programme } from './programme';
 

@@ -1,4 +1,4 @@
-import type { SaleStatus } from '../../shared/service';
+import type { SaleStatus } from '../../shared/api/service';
 
 /** `never`: the request was cancelled before it could be sold. */
 export type Status = SaleStatus | 'never';

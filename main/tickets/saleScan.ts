@@ -1,7 +1,7 @@
+import type { SaleStatus } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { invariant } from '../../shared/invariant';
-import { PAYMENT_KINDS, type PaymentKind } from '../../shared/money';
-import type { SaleStatus } from '../../shared/service';
 import type { Row, Rows } from './rows';
 import { ROW, type Status, statusIn } from './saleRow';
 

@@ -1,20 +1,20 @@
-import type { CommandResult, SoldItem } from '../../shared/answers';
+import type { CommandResult, SoldItem } from '../../shared/api/responses';
+import type { SaleStatus, SaleView, TicketState } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
+import { PAYMENT_KINDS } from '../../shared/domain/money';
+import type { Paid } from '../../shared/domain/payment';
+import type { Marks, ReserveSale } from '../../shared/domain/reserves';
+import type { CategorySpec } from '../../shared/domain/site';
+import { paidOf } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
-import { PAYMENT_KINDS } from '../../shared/money';
-import type { Paid } from '../../shared/payment';
-import type { Marks, ReserveSale } from '../../shared/reserves';
-import type { SaleStatus, SaleView, TicketState } from '../../shared/service';
-import type { CategorySpec } from '../../shared/site';
-import { paidOf } from '../../shared/takings';
 import { numbersOf, type Pool, rangesOf } from './pool';
 import { RequestIndex } from './requestIndex';
+import type { Undone } from './reversals';
 import { RowReader, Rows, RowWriter } from './rows';
 import { packStatus, RECEIPTS_MAX, ROW, receiptsIn, type Status, statusIn } from './saleRow';
 import { factsOf, type SaleFacts, type SaleMatcher } from './saleScan';
-import type { Undone } from './undone';
 
 /** Claims of a ticket are counted up to this number. */
 const CLAIMS_MAX = 63;

@@ -1,4 +1,4 @@
-import type { CommandResult } from '../../shared/answers';
+import type { CommandResult } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
 import { RequestIndex } from './requestIndex';

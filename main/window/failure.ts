@@ -1,6 +1,6 @@
-import { englishOf, type Said } from '../../shared/said';
+import { englishOf, type Said } from '../../shared/i18n/messages';
 import { keepLog, log } from '../kiosk/failStop';
-import { LogFile } from '../kiosk/logFile';
+import { LogFile } from '../status/logFile';
 import { app } from './electron';
 import type { FirstWindow } from './firstWindow';
 

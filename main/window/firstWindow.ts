@@ -3,11 +3,11 @@ import type { BrowserWindow } from 'electron';
 import { endLog, log } from '../kiosk/failStop';
 import { app, Menu } from './electron';
 import type { KnownKiosk } from './firstKiosk';
-import { IpcServer } from './ipc';
+import { IpcServer } from './ipc/server';
 import { lockToCounter } from './kioskMode';
 import { claimProfile } from './profile';
 import { setupSession } from './protocol';
-import { handOver, isSupervised } from './supervisor';
+import { handOver, isSupervised } from './setup/supervisor';
 import { createWindow } from './window';
 
 /** The kiosk's window, opened before the kiosk runs. */

@@ -1,23 +1,23 @@
 import type { Worker } from 'node:worker_threads';
-import type { WindowMode } from '../../shared/ipc';
+import type { WindowMode } from '../../shared/api/ipc';
 import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
 import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
-import type { Installation } from '../kiosk/installation';
-import { LogFile } from '../kiosk/logFile';
 import type { Spooler } from '../printing';
+import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
+import { LogFile } from '../status/logFile';
 import { switchValue } from './commandLine';
 import { app, openPath } from './electron';
 import { endFailure, tellFailure } from './failure';
 import { type FirstWindow, openWindow, refuse } from './firstWindow';
-import { HiddenPage } from './hiddenPage';
+import { connectThreads, type KioskThread, type MainThread } from './ipc/threads';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
-import { createPdfPrinter, printWindowToPdf } from './pdf';
 import { setupPicture } from './picture';
+import { HiddenPage } from './print/hiddenPage';
+import { createPdfPrinter, printWindowToPdf } from './print/pdf';
+import { SystemSpooler } from './print/systemSpooler';
 import { watchSleep } from './sleep';
-import { SystemSpooler } from './systemSpooler';
-import { connectThreads, type KioskThread, type MainThread } from './threads';
 import { watchKioskThread } from './threadWatchdog';
 
 function modeOf(installed: Installation | null): WindowMode {
@@ -31,11 +31,11 @@ export async function runKiosk(worker: Worker, words: readonly string[], opened:
   if (!read.ok && (read.unnamed === null || !isInstalled())) return refuse(read.sentence);
   const found = read.ok
     ? { args: read.value, installation: null }
-    : await (await import('./machineSetup')).findInstalledKiosk(words, read.unnamed!);
+    : await (await import('./setup/machineSetup')).findInstalledKiosk(words, read.unnamed!);
   if (found === null) return;
   let first = opened;
   if (first === null) {
-    const known = await (await import('./machineSetup')).knownWithCare(found.args, found.installation);
+    const known = await (await import('./setup/machineSetup')).knownWithCare(found.args, found.installation);
     if (!known.ok) return refuse(known.sentence);
     first = await openWindow(known.value);
   }

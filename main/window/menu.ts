@@ -1,4 +1,4 @@
-import type { PrintLanguage } from '../../shared/printing';
+import type { PrintLanguage } from '../../shared/api/printing';
 import { Menu, nativeTheme } from './electron';
 
 const WORDS = {

@@ -6,9 +6,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { Records } from '../printing/records';
 import { job } from '../printing/testing/job';
+import { SettingsFile } from '../requests/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
-import { SettingsFile } from './settings';
 
 let root: string;
 beforeEach(async () => {

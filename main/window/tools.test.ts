@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { install, readInstallation, writeInstallation } from '../kiosk/installation';
+import { install, readInstallation, writeInstallation } from '../site/installation';
 import { runSite } from '../site/program';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
 import { toolWords } from './firstKiosk';

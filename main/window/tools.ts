@@ -1,5 +1,5 @@
-import { findUnattended, installUnattended, readInstallation } from '../kiosk/installation';
 import { installedSiteFile } from '../site/folders';
+import { findUnattended, installUnattended, readInstallation } from '../site/installation';
 import type { Output } from '../site/program';
 
 const OUTPUT: Output = {

@@ -1,21 +1,21 @@
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { CALL_CHANNEL } from '../../shared/ipc';
-import { said } from '../../shared/said';
-import { runAssistant } from './firstStart';
+import { CALL_CHANNEL } from '../../shared/api/ipc';
+import { said } from '../../shared/i18n/messages';
+import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
 import { openWindow } from './firstWindow';
-import { HiddenPage } from './hiddenPage';
 import { setupMenu } from './menu';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL } from './pages';
+import { HiddenPage } from './print/hiddenPage';
 import { registerScheme } from './protocol';
 import { PAGE_PREFERENCES } from './security';
+import { runAssistant } from './setup/firstStart';
 import { watchSleep } from './sleep';
 import { type FakeWindow, type MenuEntry, reset, served, told, world } from './testing/electron';
-import { ASSISTANT_CASES, hostileArguments } from './testing/routeCases';
 import { createWindow } from './window';
 
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
-vi.mock('./supervisor', () => ({ isSupervised: () => true }));
+vi.mock('./setup/supervisor', () => ({ isSupervised: () => true }));
 
 // The profile's folder can be written.
 vi.mock('node:fs', async (original) => ({

@@ -1,22 +1,22 @@
 import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
-import { OPERATOR } from '../../shared/clerks';
+import { chosenPrinter, isOnItsWay } from '../../shared/api/printing';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
-import { chosenPrinter, isOnItsWay } from '../../shared/printing';
-import { told } from '../../shared/said';
+import { OPERATOR } from '../../shared/domain/clerks';
+import { told } from '../../shared/i18n/messages';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { limitShutdown } from '../kiosk/failStop';
-import type { Installation } from '../kiosk/installation';
 import { VIEW_MS } from '../kiosk/timing';
 import type { DocumentPrinter, PrintQueue } from '../printing';
 import { printFolder, Records, type SavedQueue } from '../printing/records';
-import { OpenSales } from './openSales';
-import { pageParts, setupPrinting, systemPrinting } from './printing';
-import { Publisher } from './publisher';
-import { createRouter, type Router } from './router';
-import { runningRoutes, startRoutes } from './routes';
-import { SettingsFile } from './settings';
-import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './threads';
+import { OpenSales } from '../requests/openSales';
+import { createRouter, type Router } from '../requests/router';
+import { runningRoutes, startRoutes } from '../requests/routes';
+import { SettingsFile } from '../requests/settings';
+import type { Installation } from '../site/installation';
+import { Publisher } from './ipc/publisher';
+import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './ipc/threads';
+import { pageParts, setupPrinting, systemPrinting } from './print/printing';
 
 /** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
 

@@ -1,11 +1,12 @@
 // biome-ignore-all lint/style/noRestrictedImports: only the types of the route tables are imported
-import type { AssistantRoutes } from '../../main/window/firstStart';
-import type { KioskRoutes } from '../../main/window/routes';
-import type { Answer } from '../../shared/answers';
-import type { Bridge, RouteArgument, RouteResult } from '../../shared/ipc';
-import type { PageRequest } from '../../shared/requests';
-import { saidOf, Told, wordsOf } from '../../shared/said';
-import type { Approval } from '../../shared/session';
+
+import type { KioskRoutes } from '../../main/requests/routes';
+import type { AssistantRoutes } from '../../main/window/setup/firstStart';
+import type { Bridge, RouteArgument, RouteResult } from '../../shared/api/ipc';
+import type { PageRequest } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
+import type { Approval } from '../../shared/api/session';
+import { saidOf, Told, wordsOf } from '../../shared/i18n/messages';
 
 declare global {
   interface Window {

@@ -1,7 +1,7 @@
 import { notifyManager, type Query, QueryClient, queryOptions, replaceEqualDeep, useMutation, useQuery } from '@tanstack/react-query';
 import { applyPatch, type Operation } from 'fast-json-patch';
-import type { WindowMode } from '../../shared/ipc';
-import type { KioskView } from '../../shared/service';
+import type { WindowMode } from '../../shared/api/ipc';
+import type { KioskView } from '../../shared/api/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /** The shortest time between two fetches of a query. A busy site changes far more often. */

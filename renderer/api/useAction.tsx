@@ -1,13 +1,13 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
-import { type ActionView, DELAYED_MS } from '../../shared/actions';
-import type { Answer } from '../../shared/answers';
+import { type ActionView, DELAYED_MS } from '../../shared/api/actions';
+import type { ChangingRequest, PageRequest } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
-import type { ChangingRequest, PageRequest } from '../../shared/requests';
-import { ApprovalDialog } from '../common/Approval';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { useEffect } from '../common/effects';
-import { type Fault, refusalFault } from '../common/Fault';
+import { ApprovalDialog } from '../features/Approval';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
+import { type Fault, refusalFault } from '../ui/Fault';
 import { call, send } from './call';
 import { cached, queryClient, useRoute } from './queries';
 
@@ -98,7 +98,7 @@ export interface Action {
 }
 
 /**
- * The one way in which the page changes the log. The main process (main/kiosk/actions.ts) keeps each request until its outcome is final.
+ * The one way in which the page changes the log. The main process (main/requests/actions.ts) keeps each request until its outcome is final.
  * @param onDetach called if the clerk does not want to wait, for example to close the form
  */
 export function useAction(onDetach?: () => void): Action {

@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { FoundFile, OpenedFile } from '../../shared/assistant';
+import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
 import { routeQuery } from '../api/queries';
-import { Segmented } from '../common/Segmented';
 import { LANGUAGES, type Language, language, messages, setLanguage, useLanguage } from '../messages';
+import { Segmented } from '../ui/Segmented';
 import { CodeStep } from './CodeStep';
 import { FileStep } from './FileStep';
 import { OptionsStep } from './OptionsStep';

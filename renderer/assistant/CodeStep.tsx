@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from 'react';
-import type { FoundFile, OpenedFile } from '../../shared/assistant';
+import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
-import { FaultLine } from '../common/Fault';
 import { messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
 
 interface CodeStepProps {
   readonly file: FoundFile;

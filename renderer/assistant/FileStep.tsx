@@ -1,9 +1,9 @@
 import { FileKey2, FolderOpen } from 'lucide-react';
 import { type DragEvent, useState } from 'react';
-import type { AssistantState, FoundFile } from '../../shared/assistant';
+import type { AssistantState, FoundFile } from '../../shared/api/assistant';
 import { call } from '../api/call';
-import { type Fault, FaultLine, faultOf } from '../common/Fault';
 import { messages } from '../messages';
+import { type Fault, FaultLine, faultOf } from '../ui/Fault';
 
 interface FileStepProps {
   readonly state: AssistantState | null;

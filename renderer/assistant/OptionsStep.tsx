@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from 'react';
-import type { AssistantState, OpenedFile } from '../../shared/assistant';
+import type { AssistantState, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
-import { FaultLine } from '../common/Fault';
 import { language, messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';

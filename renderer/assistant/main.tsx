@@ -2,12 +2,12 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { queryClient } from '../api/queries';
-import { applySettings } from '../common/useSettings';
-import { ScreenKeyboard } from '../keyboard/ScreenKeyboard';
+import { applySettings } from '../api/useSettings';
+import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { Assistant } from './Assistant';
 import '@fontsource-variable/inter/index.css';
-import '../common/tokens.css';
-import '../common/base.css';
+import '../ui/tokens.css';
+import '../ui/base.css';
 import './assistant.css';
 
 applySettings();

@@ -1,15 +1,15 @@
 import { type FormEvent, useState } from 'react';
-import type { ClerkView } from '../../shared/clerks';
+import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
-import type { KioskView } from '../../shared/service';
+import type { ClerkView } from '../../shared/domain/clerks';
 import { useAction } from '../api/useAction';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { FaultLine } from '../common/Fault';
-import { PIN_DIGITS_MIN, PinField } from '../common/PinField';
-import { slugOf } from '../common/slug';
-import { toast } from '../common/Toast';
+import { slugOf } from '../features/slug';
+import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine } from '../ui/Fault';
+import { toast } from '../ui/Toast';
 
 interface ClerkDialogProps {
   /** Null for a new clerk. The caller keeps it up to date. */

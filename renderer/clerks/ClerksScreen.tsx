@@ -1,7 +1,7 @@
 import { KeyRound, UserPlus, UserRound } from 'lucide-react';
 import { useState } from 'react';
-import type { ClerkView } from '../../shared/clerks';
-import type { KioskView } from '../../shared/service';
+import type { KioskView } from '../../shared/api/service';
+import type { ClerkView } from '../../shared/domain/clerks';
 import { messages } from '../messages';
 import { ClerkDialog } from './ClerkDialog';
 

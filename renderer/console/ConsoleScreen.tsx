@@ -1,8 +1,8 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
-import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/commandLine';
-import type { KioskView } from '../../shared/service';
-import { useEffect } from '../common/effects';
+import type { KioskView } from '../../shared/api/service';
+import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/commands/commandLine';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, recalled, typedOn } from './consoleHistory';
 import type { ConsoleLog } from './useConsole';

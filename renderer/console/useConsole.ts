@@ -1,8 +1,8 @@
 import { useCallback, useRef, useState } from 'react';
 import { call } from '../api/call';
 import { acknowledge } from '../api/useAction';
-import { useEffect } from '../common/effects';
-import { faultOf } from '../common/Fault';
+import { useEffect } from '../ui/effects';
+import { faultOf } from '../ui/Fault';
 
 /** Most outputs on the screen. */
 const OUTPUTS_MAX = 200;

@@ -1,16 +1,16 @@
 import { CalendarX, Plus, X } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import type { EventState } from '../../shared/answers';
-import { byDate } from '../../shared/life';
-import type { KioskView } from '../../shared/service';
+import type { EventState } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { byDate } from '../../shared/domain/eventTimes';
+import { siteTime } from '../api/siteTime';
 import { useAction } from '../api/useAction';
-import { DateField } from '../common/DateField';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { FaultLine, slip } from '../common/Fault';
-import { decimalComma } from '../common/format';
-import { siteTime } from '../common/siteTime';
-import { toast } from '../common/Toast';
+import { DateField } from '../input/DateField';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine, slip } from '../ui/Fault';
+import { decimalComma } from '../ui/format';
+import { toast } from '../ui/Toast';
 import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, newFormLike, type TIMES } from './eventForm';
 
 interface EventDialogProps {

@@ -1,18 +1,18 @@
 import { CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
-import { heldIn } from '../../shared/holds';
-import { byDate, isOver, type Phase, phaseOf } from '../../shared/life';
-import type { KioskView } from '../../shared/service';
+import { byDate, isOver, type Phase, phaseOf } from '../../shared/domain/eventTimes';
+import { heldIn } from '../../shared/domain/holds';
 import { useAction } from '../api/useAction';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { refusalFault } from '../common/Fault';
-import { fullDate, money, number } from '../common/format';
-import { stockOf } from '../common/stock';
-import { toast } from '../common/Toast';
-import { useNow } from '../common/useNow';
+import { useNow } from '../api/useNow';
+import { stockOf } from '../features/stock';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { refusalFault } from '../ui/Fault';
+import { fullDate, money, number } from '../ui/format';
+import { toast } from '../ui/Toast';
 import { EventDialog } from './EventDialog';
 
 const MS_PER_MINUTE = 60_000;

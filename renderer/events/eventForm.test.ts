@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import { eventActionSchema } from '../../shared/commands/event';
 import { actionOf, type EventForm, formOf } from './eventForm';
 

@@ -1,11 +1,11 @@
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
-import { isoAtSite, localInput } from '../../shared/day';
-import type { EventTimes } from '../../shared/life';
-import { centsOf, plainMoney } from '../../shared/money';
-import type { CategorySpec, SiteFile } from '../../shared/site';
-import { slugOf } from '../common/slug';
+import { isoAtSite, localInput } from '../../shared/domain/day';
+import type { EventTimes } from '../../shared/domain/eventTimes';
+import { centsOf, plainMoney } from '../../shared/domain/money';
+import type { CategorySpec, SiteFile } from '../../shared/domain/site';
+import { slugOf } from '../features/slug';
 
 /** The fields of the form, as typed. */
 export interface EventForm {

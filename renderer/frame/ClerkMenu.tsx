@@ -1,8 +1,8 @@
 import { Banknote, Lock, LogOut, Settings2 } from 'lucide-react';
-import type { KioskView } from '../../shared/service';
+import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
-import { Dialog, DialogActions } from '../common/Dialog';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { screensFor } from './screens';
 
 interface ClerkMenuProps {

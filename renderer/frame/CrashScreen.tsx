@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react';
-import { FaultCode } from '../common/Fault';
 import { messages } from '../messages';
+import { FaultCode } from '../ui/Fault';
 import { Notice } from './Notice';
 
 interface CrashScreenProps {

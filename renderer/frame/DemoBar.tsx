@@ -1,12 +1,12 @@
 import { CirclePlus, type LucideIcon, RotateCw, ScrollText, Ticket, Zap } from 'lucide-react';
 import { useState } from 'react';
-import type { KioskView } from '../../shared/service';
+import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { toast } from '../common/Toast';
-import { isMember } from '../kiosks/standing';
+import { isMember } from '../features/standing';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { toast } from '../ui/Toast';
 import type { Screen } from './screens';
 
 /** The assignment's commands, and the screens that they are on. */

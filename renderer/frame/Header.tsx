@@ -1,9 +1,9 @@
 import { Settings2, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
-import type { KioskView } from '../../shared/service';
-import { clockTime } from '../common/format';
-import { useNow } from '../common/useNow';
+import type { KioskView } from '../../shared/api/service';
+import { useNow } from '../api/useNow';
 import { messages } from '../messages';
+import { clockTime } from '../ui/format';
 import { ClerkMenu } from './ClerkMenu';
 import { MajorityBar } from './MajorityBar';
 import { NoticeLines } from './NoticeRows';

@@ -1,7 +1,7 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Unplug } from 'lucide-react';
-import type { KioskView } from '../../shared/service';
-import { isAlone } from '../common/alone';
-import { AgreementDots } from '../kiosks/AgreementDots';
+import type { KioskView } from '../../shared/api/service';
+import { AgreementDots } from '../features/AgreementDots';
+import { isAlone } from '../features/offline';
 import { messages } from '../messages';
 import { standingOf } from '../sell/sellCheck';
 

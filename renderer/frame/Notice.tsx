@@ -1,6 +1,6 @@
 import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { sentence } from '../common/format';
+import { sentence } from '../ui/format';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, loading: LoaderCircle } as const;
 

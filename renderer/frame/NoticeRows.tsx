@@ -1,6 +1,6 @@
 import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
-import { FaultCode } from '../common/Fault';
 import { messages } from '../messages';
+import { FaultCode } from '../ui/Fault';
 import { type NoticeItem, noticeText } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;

@@ -1,6 +1,6 @@
 import { type ComponentProps, lazy } from 'react';
-import type { PrintQueueView } from '../../shared/printing';
-import type { KioskView } from '../../shared/service';
+import type { PrintQueueView } from '../../shared/api/printing';
+import type { KioskView } from '../../shared/api/service';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleLog } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';

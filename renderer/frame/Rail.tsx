@@ -13,8 +13,8 @@ import {
   Users,
 } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
-import { useEffect } from '../common/effects';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
 import type { Screen } from './screens';
 
 const ICONS: Readonly<Record<Screen, ReactNode>> = {

@@ -1,9 +1,9 @@
-import { allows } from '../../shared/access';
-import type { SessionView } from '../../shared/session';
-import { Dialog } from '../common/Dialog';
-import { Segmented } from '../common/Segmented';
-import { useSettings } from '../common/useSettings';
+import { allows } from '../../shared/api/access';
+import type { SessionView } from '../../shared/api/session';
+import { useSettings } from '../api/useSettings';
 import { LANGUAGES, language, messages } from '../messages';
+import { Dialog } from '../ui/Dialog';
+import { Segmented } from '../ui/Segmented';
 
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { PrintJobView } from '../../shared/printing';
-import type { KioskView } from '../../shared/service';
+import type { PrintJobView } from '../../shared/api/printing';
+import type { KioskView } from '../../shared/api/service';
 import { notesText, unprintableNotices } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {

@@ -1,13 +1,13 @@
-import type { PrintJobView } from '../../shared/printing';
-import type { Note } from '../../shared/reserves';
-import { saidOfNote } from '../../shared/reserveWords';
-import type { KioskView } from '../../shared/service';
-import { isAlone, leftHere } from '../common/alone';
-import { dayText, sentence } from '../common/format';
-import { worthTelling } from '../common/notes';
+import type { PrintJobView } from '../../shared/api/printing';
+import type { KioskView } from '../../shared/api/service';
+import type { Note } from '../../shared/domain/reserves';
+import { saidOfNote } from '../../shared/i18n/reserveText';
+import { worthTelling } from '../features/notes';
+import { isAlone, leftHere } from '../features/offline';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
+import { dayText, sentence } from '../ui/format';
 
 /** A message in its fixed place at the top of the window. */
 export interface NoticeItem {

@@ -1,5 +1,5 @@
-import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/access';
-import type { SessionView } from '../../shared/session';
+import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import type { SessionView } from '../../shared/api/session';
 
 /** The screens in their order, and who sees each. The main process checks every call nevertheless. */
 const ACCESS = {

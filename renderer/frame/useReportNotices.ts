@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { OwnReserve } from '../../shared/reserves';
-import { useEffect } from '../common/effects';
+import type { OwnReserve } from '../../shared/domain/reserves';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
 import { type NoticeItem, notesText } from './notices';
 
 /** A report without notes disappears after this time. */

@@ -1,4 +1,4 @@
-import { useLayoutEffect } from '../common/effects';
+import { useLayoutEffect } from '../ui/effects';
 
 /**
  * Separates touch from keyboard in the whole page. A touched button gets no focus, so Enter still means the screen's own action (Sell)

@@ -1,11 +1,11 @@
-import type { EventState } from '../../shared/answers';
-import { dayOf } from '../../shared/day';
-import { isOnDay } from '../../shared/gate';
-import type { KioskView } from '../../shared/service';
-import { fullDate, number } from '../common/format';
-import { ALL, eventOptions, Picker } from '../common/Picker';
-import { useNow } from '../common/useNow';
+import type { EventState } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { dayOf } from '../../shared/domain/day';
+import { isOnDay } from '../../shared/domain/gate';
+import { useNow } from '../api/useNow';
+import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
+import { fullDate, number } from '../ui/format';
 
 /** Often enough for midnight. */
 const LOOK_MS = 60_000;

@@ -1,10 +1,10 @@
 import { CircleCheckBig, CircleX, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Answer } from '../../shared/answers';
-import type { KioskView } from '../../shared/service';
-import { FaultText, refusalFault } from '../common/Fault';
-import { logTime } from '../common/format';
+import type { Answer } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import { messages } from '../messages';
+import { FaultText, refusalFault } from '../ui/Fault';
+import { logTime } from '../ui/format';
 import { EventLine } from './GateEvents';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';

@@ -1,15 +1,15 @@
 import { type FormEvent, useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { isoAtSite, localInput } from '../../shared/day';
-import { byDate } from '../../shared/life';
-import type { KioskView } from '../../shared/service';
+import { isoAtSite, localInput } from '../../shared/domain/day';
+import { byDate } from '../../shared/domain/eventTimes';
+import { siteTime } from '../api/siteTime';
 import { useAction } from '../api/useAction';
-import { DateField } from '../common/DateField';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { FaultLine } from '../common/Fault';
-import { siteTime } from '../common/siteTime';
-import { canBeSold } from '../common/stock';
+import { canBeSold } from '../features/stock';
+import { DateField } from '../input/DateField';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine } from '../ui/Fault';
 import { usualEnd } from './usualEnd';
 
 /** Asks how many tickets to hold, for whom and until when. */

@@ -1,14 +1,14 @@
 import { BookmarkPlus } from 'lucide-react';
 import { useState } from 'react';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import type { Hold } from '../../shared/commands/fields';
-import { momentOf } from '../../shared/life';
-import type { KioskView } from '../../shared/service';
+import { momentOf } from '../../shared/domain/eventTimes';
 import { useAction } from '../api/useAction';
-import { FaultLine } from '../common/Fault';
-import { fullDate } from '../common/format';
-import { singleTap } from '../common/singleTap';
+import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
+import { fullDate } from '../ui/format';
 import { HoldDialog } from './HoldDialog';
 
 interface HoldsScreenProps {

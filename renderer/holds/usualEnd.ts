@@ -1,4 +1,4 @@
-import { type EventTimes, momentOf, salesEndOf } from '../../shared/life';
+import { type EventTimes, momentOf, salesEndOf } from '../../shared/domain/eventTimes';
 
 const MS_PER_HOUR = 60 * 60 * 1_000;
 

@@ -1,10 +1,10 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
-import type { ProgressAnswer } from '../../shared/answers';
-import type { PendingView } from '../../shared/service';
-import { FaultText, refusalFault } from '../common/Fault';
-import { singleTap } from '../common/singleTap';
-import { useNow } from '../common/useNow';
+import type { ProgressAnswer } from '../../shared/api/responses';
+import type { PendingView } from '../../shared/api/service';
+import { useNow } from '../api/useNow';
+import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
+import { FaultText, refusalFault } from '../ui/Fault';
 import { type ChangeRequest, kindOf, stepsOf } from './change';
 import type { ChangeWork } from './useChange';
 

@@ -1,11 +1,11 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ChosenPrinter } from '../../shared/printing';
-import type { KioskOnScreen } from '../../shared/service';
+import type { ChosenPrinter } from '../../shared/api/printing';
+import type { KioskOnScreen } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
+import { isMember, isOnline } from '../features/standing';
 import { messages } from '../messages';
-import { isMember, isOnline } from './standing';
 
 const MS_PER_SECOND = 1_000;
 

@@ -1,11 +1,11 @@
 import { type FormEvent, useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
 import { isKioskId } from '../../shared/constants';
-import { NO_CURRENCY } from '../../shared/money';
-import type { KioskView } from '../../shared/service';
+import { NO_CURRENCY } from '../../shared/domain/money';
 import { notify } from '../api/call';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { clockTime } from '../common/format';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { clockTime } from '../ui/format';
 import { ChangeLine, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
 import { MembershipHistory } from './MembershipHistory';
@@ -107,7 +107,7 @@ function AddForm({ blocked, change }: { blocked: boolean; change: ChangeWork }) 
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     // The console's parser checks the input. It is large, so it is loaded when needed.
-    const { parseLine } = await import('../../shared/commandLine');
+    const { parseLine } = await import('../../shared/commands/commandLine');
     const parsed = parseLine(`add_kiosk ${id} ${address}`, NO_CURRENCY);
     if (parsed?.ok === true && parsed.request.op === 'add_kiosk') change.run(parsed.request);
     else change.refuse(isKioskId(Number(id.trim())) ? messages.kiosks.badAddress : messages.kiosks.badId);

@@ -1,9 +1,9 @@
-import type { MembershipChange } from '../../shared/reports';
-import type { KioskView } from '../../shared/service';
+import type { MembershipChange } from '../../shared/api/reports';
+import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
-import { FaultLine } from '../common/Fault';
-import { logTime } from '../common/format';
 import { messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
+import { logTime } from '../ui/format';
 
 /** All membership changes from the log, newest first. */
 export function MembershipHistory({ view }: { view: KioskView }) {

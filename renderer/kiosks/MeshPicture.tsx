@@ -1,7 +1,7 @@
-import type { KioskOnScreen } from '../../shared/service';
+import type { KioskOnScreen } from '../../shared/api/service';
+import { isOnline } from '../features/standing';
 import { messages } from '../messages';
 import { linksOf, placesOf } from './mesh';
-import { isOnline } from './standing';
 
 const WIDTH = 340;
 const HEIGHT = 220;

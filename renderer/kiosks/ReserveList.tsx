@@ -1,9 +1,9 @@
-import type { ReserveView } from '../../shared/reserves';
-import type { KioskView } from '../../shared/service';
-import { ticketRanges } from '../../shared/ticketWords';
-import { mightBeAlone } from '../common/alone';
-import { logTime } from '../common/format';
+import type { KioskView } from '../../shared/api/service';
+import type { ReserveView } from '../../shared/domain/reserves';
+import { ticketRanges } from '../../shared/i18n/ticketText';
+import { mightBeAlone } from '../features/offline';
 import { messages } from '../messages';
+import { logTime } from '../ui/format';
 
 /** Who holds which tickets in reserve, as far as this kiosk knows. */
 export function ReserveList({ view }: { view: KioskView }) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer, ProgressAnswer, Reason } from '../../shared/answers';
+import type { Answer, ProgressAnswer, Reason } from '../../shared/api/responses';
 import { afterAnswer, type ChangeRequest, kindOf, stepsOf } from './change';
 
 const ADD: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };

@@ -1,7 +1,7 @@
-import type { Answer, ProgressAnswer } from '../../shared/answers';
+import type { Request } from '../../shared/api/requests';
+import type { Answer, ProgressAnswer } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { Change } from '../../shared/commands/change';
-import type { Request } from '../../shared/requests';
 import type { RefusalOnScreen } from '../messages';
 
 export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' }>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KioskOnScreen } from '../../shared/service';
+import type { KioskOnScreen } from '../../shared/api/service';
 import { linksOf, placesOf } from './mesh';
 
 function kiosk(id: number, reaches: readonly number[] | null): KioskOnScreen {

@@ -1,5 +1,5 @@
+import type { KioskOnScreen } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import type { KioskOnScreen } from '../../shared/service';
 
 /** Whether two kiosks reach each other, as far as either of them says. */
 export interface MeshLink {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { KioskOnScreen } from '../../shared/service';
+import type { KioskOnScreen } from '../../shared/api/service';
+import { agreementOf } from '../features/standing';
 import { newsBetween } from './news';
-import { agreementOf } from './standing';
 
 const kiosk = (id: number, rest: Partial<KioskOnScreen> = {}) =>
   ({ id, standing: 'member', linked: true, chosen: 7, ...rest }) as KioskOnScreen;

@@ -1,9 +1,9 @@
 import { useRef, useState } from 'react';
+import type { KioskOnScreen, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import type { KioskOnScreen, KioskView } from '../../shared/service';
-import { useEffect } from '../common/effects';
-import { siteTime } from '../common/siteTime';
-import { isMember, isOnline } from './standing';
+import { siteTime } from '../api/siteTime';
+import { isMember, isOnline } from '../features/standing';
+import { useEffect } from '../ui/effects';
 
 /** As many as fit beside the picture of the mesh. */
 const NEWS_MAX = 5;

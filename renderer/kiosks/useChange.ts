@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { KioskView } from '../../shared/service';
+import type { KioskView } from '../../shared/api/service';
 import { newRequestId, useAction } from '../api/useAction';
-import { useEffect } from '../common/effects';
-import { refusalFault } from '../common/Fault';
-import { toast } from '../common/Toast';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import { refusalFault } from '../ui/Fault';
+import { toast } from '../ui/Toast';
 import { afterAnswer, type ChangeRequest, type ChangeState, kindOf } from './change';
 
 export interface ChangeWork {

@@ -1,8 +1,8 @@
-import type { LogEntryView } from '../../shared/answers';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { logTime } from '../common/format';
+import type { LogEntryView } from '../../shared/api/responses';
+import type { SiteTerms } from '../features/commandText';
 import { messages } from '../messages';
-import type { SiteTerms } from './commandText';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { logTime } from '../ui/format';
 import { CommandText, PrintButton } from './LogRow';
 
 interface LogDetailsProps {

@@ -1,10 +1,10 @@
 import { Layers, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { LogEntryView, LoggedCommand } from '../../shared/answers';
-import { logTime } from '../common/format';
-import { isAlarm } from '../common/notes';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
+import { COMMAND_TEXTS, eventName, type SiteTerms } from '../features/commandText';
+import { isAlarm } from '../features/notes';
 import { messages } from '../messages';
-import { COMMAND_TEXTS, eventName, type SiteTerms } from './commandText';
+import { logTime } from '../ui/format';
 
 /** Request ids that a window, a kiosk or its print queue made up. They say nothing to a reader, so they are only a tooltip. */
 const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;

@@ -1,12 +1,12 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CircleAlert } from 'lucide-react';
 import { useRef, useState } from 'react';
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
-import type { KioskView } from '../../shared/service';
-import { useEffect, useLayoutEffect } from '../common/effects';
-import { FaultText, faultOf } from '../common/Fault';
 import { messages } from '../messages';
+import { useEffect, useLayoutEffect } from '../ui/effects';
+import { FaultText, faultOf } from '../ui/Fault';
 import { foldedRows, listedRows } from './folds';
 import { LogDetails } from './LogDetails';
 import { FoldRow, LogRow } from './LogRow';

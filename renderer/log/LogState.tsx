@@ -1,9 +1,9 @@
-import type { KioskView } from '../../shared/service';
-import { number } from '../common/format';
-import { siteTime } from '../common/siteTime';
-import { offered } from '../common/stock';
-import { isMember } from '../kiosks/standing';
+import type { KioskView } from '../../shared/api/service';
+import { siteTime } from '../api/siteTime';
+import { isMember } from '../features/standing';
+import { offered } from '../features/stock';
 import { messages } from '../messages';
+import { number } from '../ui/format';
 import type { Freshness } from './useFreshness';
 
 /** The state after the log: members, leader, last applied slot, tickets left. */

@@ -1,7 +1,7 @@
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import type { EventState } from '../../shared/answers';
-import { ALL, eventOptions, Picker } from '../common/Picker';
+import type { EventState } from '../../shared/api/responses';
+import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
 
 interface LogToolsProps {

@@ -1,4 +1,4 @@
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import type { Range } from './logFilter';
 import type { LogWindow } from './logWindow';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
 import { afterRange, concerns, nextRange, type Range, type Scan, startScan } from './logFilter';
 
 /** Odd slots sell match, even ones final. Slot 1 founds the site with both. */

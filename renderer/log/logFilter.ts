@@ -1,4 +1,4 @@
-import type { LogEntryView } from '../../shared/answers';
+import type { LogEntryView } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 
 /** A search for an event's entries in the committed log: what was read, and what was found. */

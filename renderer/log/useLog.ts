@@ -1,7 +1,7 @@
 import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-query';
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
-import { useEffect } from '../common/effects';
+import { useEffect } from '../ui/effects';
 import { type Folds, withNoOps } from './folds';
 
 /** Entries per page. */

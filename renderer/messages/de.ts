@@ -1,4 +1,4 @@
-import type { AppliedReason } from '../../shared/answers';
+import type { AppliedReason } from '../../shared/api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { Obstacle } from '../sell/sellCheck';
 import type { Messages } from '.';

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CSV_WORDS } from '../../main/kiosk/csvWords';
-import { WORDS } from '../../main/printing/words';
+import { WORDS } from '../../main/printing/texts';
+import { CSV_WORDS } from '../../main/reports/csvTexts';
+import type { NotSelling } from '../../shared/api/service';
 import { LOGGED_COMMANDS } from '../../shared/commands';
 import { PERMISSIONS } from '../../shared/constants';
-import { englishOf, type SaidCode, said } from '../../shared/said';
-import type { NotSelling } from '../../shared/service';
+import { englishOf, type SaidCode, said } from '../../shared/i18n/messages';
 import { withSlashes } from '../../shared/testing/platform';
 import { catalogues, LANGUAGES, type Language } from '.';
 
@@ -54,7 +54,7 @@ const STRUCTURED = new Set([
 
 /** Sentences with words of others in them: by convention their last value, `detail`. */
 const WITH_DETAIL = [
-  ...readFileSync(path.resolve(import.meta.dirname, '../../shared/said.ts'), 'utf8').matchAll(
+  ...readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').matchAll(
     /^ {2}(\w+): \([^)]*\bdetail: (?:Said \| )?string\)/gm,
   ),
 ].map(([, code]) => code as SaidCode);
@@ -203,9 +203,20 @@ describe('components', () => {
 
 describe('main', () => {
   /** Folders whose refusals and errors come to the window. Texts of command lines and of the start are the operator's, and English. */
-  const folders = ['tickets', 'kiosk', 'printing', 'window', 'signing'].map((folder) =>
-    path.resolve(import.meta.dirname, '../../main', folder),
-  );
+  const folders = [
+    'tickets',
+    'kiosk',
+    'requests',
+    'reports',
+    'history',
+    'status',
+    'printing',
+    'window',
+    'window/ipc',
+    'window/print',
+    'window/setup',
+    'signing',
+  ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
   /** What never reaches a window: told to the operator at the start, to whoever builds, or to a client by its own parser. */
   const elsewhere = /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages)\.ts$/;
   const files = folders.flatMap((folder) =>
@@ -232,12 +243,12 @@ describe('main', () => {
   it('uses every message', () => {
     const sources = ['main', 'renderer', 'shared'].flatMap((folder) =>
       readdirSync(path.resolve(import.meta.dirname, '../..', folder), { recursive: true, encoding: 'utf8' })
-        .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|said(\.de)?\.ts$/.test(name))
+        .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|said\.de\.ts$|i18n.messages\.ts$/.test(name))
         .map((name) => readFileSync(path.resolve(import.meta.dirname, '../..', folder, name), 'utf8')),
     );
     const all = [
       ...sources,
-      readFileSync(path.resolve(import.meta.dirname, '../../shared/said.ts'), 'utf8').split('export type Sentences')[1],
+      readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').split('export type Sentences')[1],
     ].join('\n');
     expect(Object.keys(catalogues.en.sentences).filter((code) => !all.includes(`'${code}'`))).toEqual([]);
   });
@@ -252,12 +263,12 @@ describe('main', () => {
       );
     expect(found.sort()).toEqual([
       'printing/cups.ts: spooler_silent',
+      'requests/router.ts: misunderstood',
+      'requests/router.ts: misunderstood',
       'site/provisioning.ts: file_unusable',
       // What the start says to the operator, and what only ends a start, is put into words where it is found.
       'storage/errors.ts: unexpected',
-      'window/firstStart.ts: page_not_taken',
-      'window/router.ts: misunderstood',
-      'window/router.ts: misunderstood',
+      'window/setup/firstStart.ts: page_not_taken',
     ]);
   });
 

@@ -1,6 +1,6 @@
-import { plainMoney } from '../../shared/money';
-import type { FileWork, NotDone, SaidCode, Sentences } from '../../shared/said';
-import type { NotSelling } from '../../shared/service';
+import type { NotSelling } from '../../shared/api/service';
+import { plainMoney } from '../../shared/domain/money';
+import type { FileWork, NotDone, SaidCode, Sentences } from '../../shared/i18n/messages';
 
 function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ActionView } from '../../shared/actions';
-import type { ElsewhereSale } from '../../shared/printing';
-import type { SaleRef } from '../../shared/service';
+import type { ActionView } from '../../shared/api/actions';
+import type { ElsewhereSale } from '../../shared/api/printing';
+import type { SaleRef } from '../../shared/api/service';
 import { routeQuery } from '../api/queries';
 import { useUnwatchedActions } from '../api/useAction';
 

@@ -1,17 +1,17 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
-import type { TicketDocument } from '../../shared/ipc';
-import { asksClerk, isOnItsWay, PAPERS, type PrintChoice, type PrintJobView, type PrintQueueView } from '../../shared/printing';
+import type { TicketDocument } from '../../shared/api/ipc';
+import { asksClerk, isOnItsWay, PAPERS, type PrintChoice, type PrintJobView, type PrintQueueView } from '../../shared/api/printing';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
-import { Dialog } from '../common/Dialog';
-import { useLayoutEffect } from '../common/effects';
-import { type Fault, FaultText, faultOf } from '../common/Fault';
-import { OpenButton } from '../common/OpenButton';
+import { mayBeOnPaper, type PrintStage, printStage } from '../features/printStage';
 import { messages } from '../messages';
+import { Dialog } from '../ui/Dialog';
+import { useLayoutEffect } from '../ui/effects';
+import { type Fault, FaultText, faultOf } from '../ui/Fault';
+import { OpenButton } from '../ui/OpenButton';
 import { jobTrouble, printerCalled, printerName } from './PrintJobRow';
-import { mayBeOnPaper, type PrintStage, printStage } from './printStage';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';

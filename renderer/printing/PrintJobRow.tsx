@@ -1,15 +1,15 @@
 import { useState } from 'react';
-import { asksClerk, isOnItsWay, type PrintAnswerKind, type PrinterView, type PrintJobView } from '../../shared/printing';
-import type { KioskView } from '../../shared/service';
-import { ticketRanges } from '../../shared/ticketWords';
+import { asksClerk, isOnItsWay, type PrintAnswerKind, type PrinterView, type PrintJobView } from '../../shared/api/printing';
+import type { KioskView } from '../../shared/api/service';
+import { ticketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
-import { type Fault, FaultText, faultOf } from '../common/Fault';
-import { logTime } from '../common/format';
-import { OpenButton } from '../common/OpenButton';
-import { severalEvents } from '../common/orderText';
-import { VoidDialog } from '../common/VoidDialog';
+import { severalEvents } from '../features/orderText';
+import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { type Fault, FaultText, faultOf } from '../ui/Fault';
+import { logTime } from '../ui/format';
+import { OpenButton } from '../ui/OpenButton';
 
 export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
   return name === null ? messages.print.folder : label;

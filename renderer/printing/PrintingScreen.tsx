@@ -1,12 +1,12 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { asksClerk, type ElsewhereSale, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/printing';
-import type { KioskView, SaleRef } from '../../shared/service';
+import { asksClerk, type ElsewhereSale, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/api/printing';
+import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
-import { FaultLine } from '../common/Fault';
-import { Segmented } from '../common/Segmented';
-import { UnprintedRow } from '../common/UnprintedRow';
+import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
+import { Segmented } from '../ui/Segmented';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
 interface PrintingScreenProps {

@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'react';
 import uPlot from 'uplot';
-import { useEffect } from '../common/effects';
+import { useEffect } from '../ui/effects';
 import 'uplot/dist/uPlot.min.css';
-import { centsPerUnit } from '../../shared/money';
-import type { SalesReport } from '../../shared/reports';
-import { money } from '../common/format';
-import { useSettings } from '../common/useSettings';
+import type { SalesReport } from '../../shared/api/reports';
+import { centsPerUnit } from '../../shared/domain/money';
+import { useSettings } from '../api/useSettings';
 import { language, messages } from '../messages';
+import { money } from '../ui/format';
 import { type Bars, barsOf, tickTexts } from './hours';
 
 const HEIGHT_PX = 220;

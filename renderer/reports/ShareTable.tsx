@@ -1,6 +1,6 @@
-import type { Figures } from '../../shared/reports';
-import { money, number } from '../common/format';
+import type { Figures } from '../../shared/api/reports';
 import { messages } from '../messages';
+import { money, number } from '../ui/format';
 
 interface Row extends Figures {
   readonly key: string;

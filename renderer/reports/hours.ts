@@ -1,5 +1,5 @@
-import { dayOf } from '../../shared/day';
-import type { Figures } from '../../shared/reports';
+import type { Figures } from '../../shared/api/reports';
+import { dayOf } from '../../shared/domain/day';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;

@@ -1,10 +1,10 @@
-import type { KioskView, SaleView } from '../../shared/service';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { useAction } from '../api/useAction';
-import { isAlone } from '../common/alone';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { FaultLine } from '../common/Fault';
-import { NetworkDialog } from '../common/NetworkDialog';
+import { NetworkDialog } from '../features/NetworkDialog';
+import { isAlone } from '../features/offline';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine } from '../ui/Fault';
 
 interface CorrectDialogProps {
   readonly sale: SaleView;

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsAnswer } from '../../shared/commands/refunds';
-import type { KioskView } from '../../shared/service';
-import { ticketRanges } from '../../shared/ticketWords';
+import { ticketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useSaleView } from '../api/queries';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { money } from '../common/format';
-import { VoidDialog } from '../common/VoidDialog';
+import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { money } from '../ui/format';
 
 /** What is left to refund of cancelled events: a line with totals, and the list behind it. Nothing if there is none. */
 export function Refunds({ view }: { view: KioskView }) {

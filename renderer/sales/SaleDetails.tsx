@@ -1,11 +1,11 @@
 import { Ban, Printer } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { KioskView, SaleView } from '../../shared/service';
-import { ticketRanges } from '../../shared/ticketWords';
-import { logTime, money } from '../common/format';
-import { lineText } from '../common/orderText';
-import { VoidDialog } from '../common/VoidDialog';
+import type { KioskView, SaleView } from '../../shared/api/service';
+import { ticketRanges } from '../../shared/i18n/ticketText';
+import { lineText } from '../features/orderText';
+import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { logTime, money } from '../ui/format';
 import { CorrectDialog } from './CorrectDialog';
 
 interface SaleDetailsProps {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SaleView } from '../../shared/service';
+import type { SaleView } from '../../shared/api/service';
 import { onlyOne, shownSale } from './chosen';
 
 const [A, B] = ['3.1', '4.1'].map((sale) => ({ sale, status: 'live' }) as unknown as SaleView) as [SaleView, SaleView];

@@ -1,4 +1,4 @@
-import type { SaleView } from '../../shared/service';
+import type { SaleView } from '../../shared/api/service';
 
 /** The selected sale, and the search text when it was selected. */
 export interface Chosen {

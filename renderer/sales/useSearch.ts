@@ -1,9 +1,9 @@
 import { hashKey, keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { SearchPage, SearchQuery } from '../../shared/reports';
+import type { SearchPage, SearchQuery } from '../../shared/api/reports';
 import { call } from '../api/call';
 import { useCall } from '../api/queries';
-import { useEffect } from '../common/effects';
+import { useEffect } from '../ui/effects';
 
 /** Pause in typing before the search starts. */
 const TYPING_MS = 120;

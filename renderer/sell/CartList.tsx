@@ -1,12 +1,12 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import type { Hold } from '../../shared/commands/fields';
-import { useEffect } from '../common/effects';
-import { money } from '../common/format';
-import { lineText } from '../common/orderText';
-import { singleTap } from '../common/singleTap';
+import { lineText } from '../features/orderText';
+import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import { money } from '../ui/format';
 import { type Cart, priceOf, withLine } from './cart';
 
 interface CartListProps {

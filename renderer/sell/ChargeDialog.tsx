@@ -1,8 +1,8 @@
 import { useRef } from 'react';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { useLayoutEffect } from '../common/effects';
-import { money } from '../common/format';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { useLayoutEffect } from '../ui/effects';
+import { money } from '../ui/format';
 
 interface ChargeDialogProps {
   /** Cents. */

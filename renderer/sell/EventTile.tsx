@@ -1,10 +1,10 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
-import type { EventState } from '../../shared/answers';
-import { phaseOf } from '../../shared/life';
-import { eventDate, fullDate, number } from '../common/format';
-import { siteTime } from '../common/siteTime';
-import { canBeSold, type Stock, stockOf } from '../common/stock';
+import type { EventState } from '../../shared/api/responses';
+import { phaseOf } from '../../shared/domain/eventTimes';
+import { siteTime } from '../api/siteTime';
+import { canBeSold, type Stock, stockOf } from '../features/stock';
 import { messages } from '../messages';
+import { eventDate, fullDate, number } from '../ui/format';
 
 interface EventTileProps {
   readonly event: EventState;

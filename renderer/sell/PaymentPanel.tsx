@@ -1,10 +1,10 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
 import { useState } from 'react';
-import { inCoins } from '../../shared/money';
-import { AmountPad } from '../common/AmountPad';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { money, narrowMoney } from '../common/format';
+import { inCoins } from '../../shared/domain/money';
+import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { money, narrowMoney } from '../ui/format';
 import { cashPart, likelyCash, type Tender } from './tender';
 
 /** Number of notes in a row next to "exact" and "other", by the length of the longest one. */

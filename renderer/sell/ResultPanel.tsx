@@ -1,16 +1,16 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
-import type { KioskView } from '../../shared/service';
-import { refundOf, takingsOf } from '../../shared/takings';
-import { ticketRanges } from '../../shared/ticketWords';
-import { isAlone, leftHere } from '../common/alone';
-import { FaultText, refusalFault } from '../common/Fault';
-import { money } from '../common/format';
-import { orderText } from '../common/orderText';
-import { singleTap } from '../common/singleTap';
-import { withHeld } from '../common/stock';
-import { AgreementDots } from '../kiosks/AgreementDots';
+import type { KioskView } from '../../shared/api/service';
+import { refundOf, takingsOf } from '../../shared/domain/takings';
+import { ticketRanges } from '../../shared/i18n/ticketText';
+import { AgreementDots } from '../features/AgreementDots';
+import { isAlone, leftHere } from '../features/offline';
+import { orderText } from '../features/orderText';
+import type { PrintProgress } from '../features/printStage';
+import { withHeld } from '../features/stock';
+import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
-import type { PrintProgress } from '../printing/printStage';
+import { FaultText, refusalFault } from '../ui/Fault';
+import { money } from '../ui/format';
 import { type Cart, countOf } from './cart';
 import { offerOf, type SaleState } from './sale';
 

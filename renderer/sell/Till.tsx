@@ -1,8 +1,8 @@
 import { TriangleAlert } from 'lucide-react';
-import type { EventState } from '../../shared/answers';
-import { inCoins } from '../../shared/money';
-import { money } from '../common/format';
+import type { EventState } from '../../shared/api/responses';
+import { inCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
+import { money } from '../ui/format';
 import { countOf, repriced, shortOf, totalOf } from './cart';
 import { PaymentPanel } from './PaymentPanel';
 import type { Obstacle } from './sellCheck';

@@ -1,7 +1,7 @@
-import type { EventState } from '../../shared/answers';
-import type { KioskView } from '../../shared/service';
-import { ticketsAway } from '../common/alone';
-import { canBeSold, stockOf } from '../common/stock';
+import type { EventState } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { ticketsAway } from '../features/offline';
+import { canBeSold, stockOf } from '../features/stock';
 import { messages } from '../messages';
 import { type Cart, shortOf } from './cart';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import { type Cart, countOf, countOfLine, countsByEvent, cutTo, hasNewPrice, repriced, totalOf, withLine } from './cart';
 
 const cart: Cart = [

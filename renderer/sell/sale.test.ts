@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer, Reason } from '../../shared/answers';
+import type { Answer, Reason } from '../../shared/api/responses';
+import type { SaleView } from '../../shared/api/service';
+import { type PendingSale, tillSchema } from '../../shared/api/till';
 import { EMPTY_TILL } from '../../shared/constants';
-import type { SaleView } from '../../shared/service';
-import { type PendingSale, tillSchema } from '../../shared/till';
 import { afterAnswer, afterChange, mayBegin, offerOf, pendingOf, type SaleState, soldOf } from './sale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];

@@ -1,8 +1,8 @@
-import type { Answer, EventState, Refusal } from '../../shared/answers';
+import type { Answer, EventState, Refusal } from '../../shared/api/responses';
+import type { SaleView } from '../../shared/api/service';
+import type { PendingSale } from '../../shared/api/till';
 import type { BuyAnswer } from '../../shared/commands/buy';
 import { invariant } from '../../shared/invariant';
-import type { SaleView } from '../../shared/service';
-import type { PendingSale } from '../../shared/till';
 import { type Cart, countsByEvent, cutTo } from './cart';
 
 /** A sale in the log or the ledger, as the screen shows it. */

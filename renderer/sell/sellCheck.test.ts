@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/answers';
-import type { ClerkView } from '../../shared/clerks';
+import type { EventState } from '../../shared/api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import type { ShiftView } from '../../shared/shifts';
-import { eventsHere } from '../common/alone';
-import { canBeSold, stockOf } from '../common/stock';
+import type { ClerkView } from '../../shared/domain/clerks';
+import type { ShiftView } from '../../shared/domain/shifts';
+import { eventsHere } from '../features/offline';
+import { canBeSold, stockOf } from '../features/stock';
 import type { SaleState } from './sale';
 import { obstacleTo, type SellSituation } from './sellCheck';
 import { EXACT_CASH } from './tender';

@@ -1,11 +1,11 @@
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
+import type { Connection, KioskView } from '../../shared/api/service';
+import type { SessionView } from '../../shared/api/session';
 import type { Hold } from '../../shared/commands/fields';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { inCoins } from '../../shared/money';
-import type { Connection, KioskView } from '../../shared/service';
-import type { SessionView } from '../../shared/session';
-import { isAlone } from '../common/alone';
-import { stockOf } from '../common/stock';
+import { inCoins } from '../../shared/domain/money';
+import { isAlone } from '../features/offline';
+import { stockOf } from '../features/stock';
 import { type Cart, countOf, hasNewPrice, priceOf, shortOf, totalOf } from './cart';
 import type { SaleState } from './sale';
 import { isShort, type Tender } from './tender';

@@ -1,6 +1,6 @@
-import { centsPerUnit } from '../../shared/money';
-import type { Payment } from '../../shared/payment';
-import type { Till } from '../../shared/till';
+import type { Till } from '../../shared/api/till';
+import { centsPerUnit } from '../../shared/domain/money';
+import type { Payment } from '../../shared/domain/payment';
 
 /** The selected payment. For cash, null means the exact amount. By card, `cash` is the part that is paid in cash. */
 export type Tender = Till['tender'];

@@ -1,5 +1,5 @@
+import type { Till } from '../../shared/api/till';
 import { EMPTY_TILL } from '../../shared/constants';
-import type { Till } from '../../shared/till';
 import { notify } from '../api/call';
 import { cached, queryClient } from '../api/queries';
 

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { EventState } from '../../shared/answers';
+import type { EventState } from '../../shared/api/responses';
 import type { Hold } from '../../shared/commands/fields';
-import { useEffect } from '../common/effects';
-import { canBeSold, offered } from '../common/stock';
-import { useNow } from '../common/useNow';
+import { useNow } from '../api/useNow';
+import { canBeSold, offered } from '../features/stock';
+import { useEffect } from '../ui/effects';
 import { type Cart, countOfLine, withLine } from './cart';
 import type { Quantity } from './quantity';
 import { EXACT_CASH, type Tender } from './tender';

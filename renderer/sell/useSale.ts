@@ -1,17 +1,17 @@
 import { type ReactNode, useRef, useState } from 'react';
+import type { KioskOnScreen, KioskView } from '../../shared/api/service';
+import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { KioskOnScreen, KioskView } from '../../shared/service';
-import type { Order, PendingSale } from '../../shared/till';
 import { useSaleView } from '../api/queries';
 import { newRequestId, useAction } from '../api/useAction';
-import { isAlone } from '../common/alone';
-import { useEffect } from '../common/effects';
-import { refusalFault } from '../common/Fault';
-import { play } from '../common/sound';
-import { toast } from '../common/Toast';
-import { refundedText } from '../common/VoidDialog';
-import { agreementOf } from '../kiosks/standing';
+import { isAlone } from '../features/offline';
+import { agreementOf } from '../features/standing';
+import { refundedText } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import { refusalFault } from '../ui/Fault';
+import { play } from '../ui/sound';
+import { toast } from '../ui/Toast';
 import { afterAnswer, afterChange, mayBegin, pendingOf, type SaleState, soldOf } from './sale';
 import { keepTill, rememberedTill } from './tillMemory';
 

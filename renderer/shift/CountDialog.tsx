@@ -1,16 +1,16 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
-import type { KioskView } from '../../shared/service';
-import type { ShiftView } from '../../shared/shifts';
+import type { KioskView } from '../../shared/api/service';
+import type { ShiftView } from '../../shared/domain/shifts';
 import { useAction } from '../api/useAction';
-import { eraseCents, TillField, typeCents } from '../common/AmountPad';
-import { isAlone } from '../common/alone';
-import { Dialog } from '../common/Dialog';
-import { useEffect } from '../common/effects';
-import { FaultLine } from '../common/Fault';
-import { money } from '../common/format';
-import { Keypad } from '../common/Keypad';
-import { NetworkDialog } from '../common/NetworkDialog';
+import { NetworkDialog } from '../features/NetworkDialog';
+import { isAlone } from '../features/offline';
+import { eraseCents, TillField, typeCents } from '../input/AmountPad';
+import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
+import { Dialog } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
+import { FaultLine } from '../ui/Fault';
+import { money } from '../ui/format';
 import { countedCents, piecesOf } from './cash';
 import { openedText } from './ShiftReport';
 

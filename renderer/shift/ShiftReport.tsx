@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import type { KioskView } from '../../shared/service';
-import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/shifts';
-import { mightBeAlone } from '../common/alone';
-import { logTime, money } from '../common/format';
+import type { KioskView } from '../../shared/api/service';
+import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domain/shifts';
+import { mightBeAlone } from '../features/offline';
 import { messages } from '../messages';
+import { logTime, money } from '../ui/format';
 import { useUnreportedCash } from './useUnreportedCash';
 
 interface ShiftReportProps {

@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { ArrowDownToLine, ArrowUpFromLine, FileText, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
-import { allows } from '../../shared/access';
-import type { KioskView } from '../../shared/service';
-import type { ShiftView } from '../../shared/shifts';
+import { allows } from '../../shared/api/access';
+import type { KioskView } from '../../shared/api/service';
+import type { ShiftView } from '../../shared/domain/shifts';
 import { routeQuery } from '../api/queries';
-import { PdfButton } from '../common/ExportButton';
-import { FaultLine } from '../common/Fault';
-import { logTime, money } from '../common/format';
+import { DrawerDialog, type Step } from '../features/DrawerDialog';
+import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
+import { FaultLine } from '../ui/Fault';
+import { logTime, money } from '../ui/format';
 import { CountDialog } from './CountDialog';
-import { DrawerDialog, type Step } from './DrawerDialog';
 import { cashSince, ShiftReport } from './ShiftReport';
 
 /** Number of earlier shifts in the list. */

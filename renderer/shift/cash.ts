@@ -1,4 +1,4 @@
-import { centsOf } from '../../shared/money';
+import { centsOf } from '../../shared/domain/money';
 
 /** Notes and coins, the largest first. What is missing can be counted as another amount. */
 const PIECES: Readonly<Record<string, string>> = {

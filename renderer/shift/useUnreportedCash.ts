@@ -1,6 +1,6 @@
 import { useQueries } from '@tanstack/react-query';
-import type { KioskView } from '../../shared/service';
-import { takingsOf } from '../../shared/takings';
+import type { KioskView } from '../../shared/api/service';
+import { takingsOf } from '../../shared/domain/takings';
 import { routeQuery } from '../api/queries';
 
 /** The cents that this kiosk's unreported sales brought to the drawer of a shift; null while that is not known. */

@@ -1,13 +1,13 @@
 import { Power } from 'lucide-react';
 import { useState } from 'react';
-import type { Answer } from '../../shared/answers';
-import type { KioskView } from '../../shared/service';
+import type { Answer } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
 import { send } from '../api/call';
 import { windowMode } from '../api/queries';
-import { ApprovalDialog } from '../common/Approval';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { type Fault, FaultCode, refusalFault } from '../common/Fault';
+import { ApprovalDialog } from '../features/Approval';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { type Fault, FaultCode, refusalFault } from '../ui/Fault';
 
 const STOP = { op: 'stop' } as const;
 

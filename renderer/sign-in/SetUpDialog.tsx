@@ -2,12 +2,12 @@ import { type FormEvent, useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
 import { useAction } from '../api/useAction';
-import { Dialog, DialogActions } from '../common/Dialog';
-import { FaultLine } from '../common/Fault';
-import { Keypad } from '../common/Keypad';
-import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../common/PinField';
-import { slugOf } from '../common/slug';
+import { slugOf } from '../features/slug';
+import { Keypad } from '../input/Keypad';
+import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine } from '../ui/Fault';
 
 /** Creates the first manager of a site. */
 export function SetUpDialog({ onClose }: { onClose: () => void }) {

@@ -1,15 +1,15 @@
 import { CircleAlert, Lock, UserRound } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import type { ClerkView } from '../../shared/clerks';
+import type { KioskView } from '../../shared/api/service';
+import type { SignIn } from '../../shared/api/session';
 import { DEMO_CLERK } from '../../shared/constants';
-import type { KioskView } from '../../shared/service';
-import type { SignIn } from '../../shared/session';
+import type { ClerkView } from '../../shared/domain/clerks';
 import { useCall } from '../api/queries';
-import { useEffect } from '../common/effects';
-import type { Fault } from '../common/Fault';
-import { FaultLine, FaultText } from '../common/Fault';
-import { PIN_DIGITS_MIN, PinField } from '../common/PinField';
+import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import type { Fault } from '../ui/Fault';
+import { FaultLine, FaultText } from '../ui/Fault';
 import { LeaveButton } from './LeaveButton';
 
 const MS_PER_SECOND = 1_000;

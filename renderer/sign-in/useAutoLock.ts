@@ -1,5 +1,5 @@
 import { notify } from '../api/call';
-import { useEffect } from '../common/effects';
+import { useEffect } from '../ui/effects';
 import { type Moment, stillMs } from './idle';
 
 const MS_PER_MINUTE = 60_000;

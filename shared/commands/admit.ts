@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { Gate } from '../gate';
-import { nameIdSchema } from '../site';
+import type { Gate } from '../domain/gate';
+import { nameIdSchema } from '../domain/site';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { codeSchema, commandFields, requestFields, saleIdSchema, saleSecretSchema } from './fields';
 import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';

@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import type { SoldItem } from '../answers';
+import type { SoldItem } from '../api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
-import { plainMoney } from '../money';
-import { centsSchema, type Paid, type Payment, paymentSchema } from '../payment';
-import { nameIdSchema } from '../site';
-import { ticketWords } from '../ticketWords';
-import { numeral, quoted } from '../typedText';
+import { plainMoney } from '../domain/money';
+import { centsSchema, type Paid, type Payment, paymentSchema } from '../domain/payment';
+import { nameIdSchema } from '../domain/site';
+import { ticketWords } from '../i18n/ticketText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './fields';
 import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
+import { numeral, quoted } from './typedText';
 
 const op = z.literal('buy');
 const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);

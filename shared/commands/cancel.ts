@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import type { SoldItem } from '../answers';
-import { backText, ticketWords } from '../ticketWords';
-import { quoted } from '../typedText';
+import type { SoldItem } from '../api/responses';
+import { backText, ticketWords } from '../i18n/ticketText';
 import type { AnswerOf, Applied, LoggedDefinition, Needed } from './definition';
 import { commandFields, type RequestId, requestFields, requestIdSchema } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
+import { quoted } from './typedText';
 
 const fields = { op: z.literal('cancel'), target: requestIdSchema };
 const request = z.strictObject({ ...fields, ...requestFields });

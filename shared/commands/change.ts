@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
-import { hostSchema, portSchema } from '../site';
-import { quoted } from '../typedText';
+import { hostSchema, portSchema } from '../domain/site';
 import type { Applied, LoggedDefinition } from './definition';
 import { commandFields, type RequestId, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, notThat, ParseError, requestOptions, split } from './parsing';
+import { quoted } from './typedText';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
 

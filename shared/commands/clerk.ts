@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { LoggedAction } from '../answers';
-import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../clerks';
+import type { LoggedAction } from '../api/responses';
 import { PERMISSIONS, type Permission } from '../constants';
-import { quoted } from '../typedText';
+import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, NAME_LETTERS_MAX, notThat, one, ParseError, requestOptions, split, titled } from './parsing';
+import { quoted } from './typedText';
 
 /** @param pin the schema of a typed or a hashed PIN */
 const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>

@@ -1,8 +1,8 @@
 import type { z } from 'zod';
-import type { LoggedCommand } from '../answers';
+import type { LoggedCommand } from '../api/responses';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
-import type { NotDone } from '../said';
+import type { NotDone } from '../i18n/messages';
 import type { RequestId } from './fields';
 
 /** What a command at the window needs: a permission, any signed-in clerk, or the operator (a manager's PIN is not enough). */

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
-import { plainMoney } from '../money';
-import { categorySchema, eventSchema, nameIdSchema } from '../site';
-import { quoted } from '../typedText';
+import { plainMoney } from '../domain/money';
+import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
@@ -19,6 +18,7 @@ import {
   titled,
   whole,
 } from './parsing';
+import { quoted } from './typedText';
 
 const changedTime = eventSchema.shape.starts.unwrap().nullable().optional();
 

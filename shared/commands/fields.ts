@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { kioskIdSchema, slotSchema } from '../ballot';
-import { clerkIdSchema } from '../clerks';
 import { CODE_LETTERS_MAX, HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY, REQUEST_ID } from '../constants';
-import { nameIdSchema } from '../site';
+import { clerkIdSchema } from '../domain/clerks';
+import { nameIdSchema } from '../domain/site';
 
 export const BUY_TIMEOUT_MS = 5_000;
 export const CHANGE_TIMEOUT_MS = 30_000;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
-import { nameIdSchema } from '../site';
-import { quoted } from '../typedText';
+import { nameIdSchema } from '../domain/site';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, holdSchema, recallFields, requestFields, saleIdSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
+import { quoted } from './typedText';
 
 /** A time of day at the site: the next one. */
 const CLOCK = /^([01]\d|2[0-3]):[0-5]\d$/;

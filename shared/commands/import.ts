@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
-import { reserveSaleSchema } from '../reserves';
+import { reserveSaleSchema } from '../domain/reserves';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';

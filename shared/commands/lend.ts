@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
-import { type Numbers, reserveSchema } from '../reserves';
-import { numbersText } from '../reserveWords';
+import { type Numbers, reserveSchema } from '../domain/reserves';
+import { numbersText } from '../i18n/reserveText';
 import type { Applied, EntryDefinition } from './definition';
 import { commandFields, reserveIdSchema } from './fields';
 

@@ -1,10 +1,10 @@
 import { kioskIdSchema } from '../ballot';
 import { CODE_LETTERS_MAX, MAX_CAPACITY } from '../constants';
-import { centsOf, plainMoney } from '../money';
-import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../payment';
-import { hostSchema, nameIdSchema, portSchema } from '../site';
-import { numeral, quoted } from '../typedText';
+import { centsOf, plainMoney } from '../domain/money';
+import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
+import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { CLERK_MAX, MAX_TIMEOUT_MS, requestIdSchema, saleIdSchema } from './fields';
+import { numeral, quoted } from './typedText';
 
 /** Options of all commands that change the state. */
 export const CHANGING_OPTIONS = ['id', 'timeout', 'clerk'];

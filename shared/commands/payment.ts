@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { plainMoney } from '../money';
-import { type Paid, paymentSchema } from '../payment';
+import { plainMoney } from '../domain/money';
+import { type Paid, paymentSchema } from '../domain/payment';
 import { paymentText } from './buy';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields, saleIdSchema } from './fields';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { copiesText } from '../ticketWords';
+import { copiesText } from '../i18n/ticketText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
 

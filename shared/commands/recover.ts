@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
-import { nameIdSchema } from '../site';
+import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
 import { eventUpTo, name, ParseError } from './parsing';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { type PaymentKind, plainMoney } from '../money';
-import { nameIdSchema } from '../site';
+import { type PaymentKind, plainMoney } from '../domain/money';
+import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
 import { name, one, split } from './parsing';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { copiesText } from '../ticketWords';
+import { copiesText } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { type RequestId, requestFields, saleIdSchema, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, one, requestOptions, saleId, split } from './parsing';

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { SoldItem } from '../answers';
+import type { SoldItem } from '../api/responses';
 import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
-import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../reserves';
-import { numbersText, saidOfNote } from '../reserveWords';
-import { englishOf } from '../said';
-import { ticketRanges } from '../ticketWords';
+import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
+import { englishOf } from '../i18n/messages';
+import { numbersText, saidOfNote } from '../i18n/reserveText';
+import { ticketRanges } from '../i18n/ticketText';
 import type { Applied, EntryDefinition } from './definition';
 import { commandFields, type RequestId, reserveIdSchema } from './fields';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Counted } from '../answers';
+import type { Counted } from '../api/responses';
 import { MAX_REASON_LETTERS } from '../constants';
-import { plainMoney } from '../money';
-import { centsSchema } from '../payment';
+import { plainMoney } from '../domain/money';
+import { centsSchema } from '../domain/payment';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields, shiftNumberSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, money, notThat, one, ParseError, requestOptions, split, whole } from './parsing';

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { EventState, LogEntryView } from '../answers';
+import type { EventState, LogEntryView } from '../api/responses';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
-import type { ReserveView } from '../reserves';
-import { nameIdSchema } from '../site';
-import { quoted } from '../typedText';
+import type { ReserveView } from '../domain/reserves';
+import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
 import { name, ParseError, split, whole } from './parsing';
+import { quoted } from './typedText';
 
 /** Most log entries in one answer. */
 export const SHOW_ENTRIES_MAX = 10_000;

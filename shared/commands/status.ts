@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { Role } from '../answers';
+import type { Role } from '../api/responses';
 import type { Incarnation, KioskId, Slot } from '../ballot';
-import type { OwnReserve, ReserveView } from '../reserves';
-import { reserveLine } from '../reserveWords';
-import { quoted } from '../typedText';
+import type { OwnReserve, ReserveView } from '../domain/reserves';
+import { reserveLine } from '../i18n/reserveText';
 import type { Definition } from './definition';
 import { ParseError } from './parsing';
+import { quoted } from './typedText';
 
 const request = z.strictObject({
   op: z.literal('status'),

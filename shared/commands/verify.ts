@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { nameIdSchema } from '../site';
+import { nameIdSchema } from '../domain/site';
 import { checkText } from './admit';
 import type { Definition } from './definition';
 import { codeSchema } from './fields';

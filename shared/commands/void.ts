@@ -1,15 +1,15 @@
 import { z } from 'zod';
-import type { SoldItem } from '../answers';
+import type { SoldItem } from '../api/responses';
 import { MAX_CAPACITY, MAX_REASON_LETTERS, MAX_TICKETS_PER_BUY } from '../constants';
-import { plainMoney } from '../money';
-import { centsSchema } from '../payment';
-import { nameIdSchema } from '../site';
-import type { Takings } from '../takings';
-import { ticketWords } from '../ticketWords';
-import { quoted } from '../typedText';
+import { plainMoney } from '../domain/money';
+import { centsSchema } from '../domain/payment';
+import { nameIdSchema } from '../domain/site';
+import type { Takings } from '../domain/takings';
+import { ticketWords } from '../i18n/ticketText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields, saleIdSchema, shiftNumberSchema, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, name, ParseError, requestOptions, saleId, split, whole } from './parsing';
+import { quoted } from './typedText';
 
 const fields = {
   op: z.literal('void'),

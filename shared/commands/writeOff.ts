@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE, RESERVES_VERSION } from '../constants';
-import type { Numbers } from '../reserves';
-import { numbersText } from '../reserveWords';
-import { nameIdSchema } from '../site';
+import type { Numbers } from '../domain/reserves';
+import { nameIdSchema } from '../domain/site';
+import { numbersText } from '../i18n/reserveText';
 import type { AnswerOf, Applied, LoggedDefinition } from './definition';
 import { commandFields, requestFields, reserveIdSchema } from './fields';
 import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';

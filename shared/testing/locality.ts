@@ -1,3 +1,3 @@
-import type { Locality } from '../site';
+import type { Locality } from '../domain/site';
 
 export const LOCALITY: Locality = { currency: 'USD', timeZone: 'America/Los_Angeles', place: 'Harder Stadium' };

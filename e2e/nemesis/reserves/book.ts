@@ -1,8 +1,8 @@
-import type { LogEntryView, LoggedCommand } from '../../../shared/answers';
+import type { LogEntryView, LoggedCommand } from '../../../shared/api/responses';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { RequestId } from '../../../shared/commands/fields';
 import type { ReportedSale } from '../../../shared/commands/settle';
-import type { Numbers } from '../../../shared/reserves';
+import type { Numbers } from '../../../shared/domain/reserves';
 import type { Findings } from '../findings';
 
 /** The violations that only a run with reserves has. */

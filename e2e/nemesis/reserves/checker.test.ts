@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LoggedCommand } from '../../../shared/answers';
+import type { LoggedCommand } from '../../../shared/api/responses';
 import type { Code } from '../findings';
 import type { HistoryLine } from '../history';
 import type { ReserveCode } from './book';

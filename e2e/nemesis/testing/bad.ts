@@ -1,4 +1,4 @@
-import type { LogEntryView, LoggedCommand } from '../../../shared/answers';
+import type { LogEntryView, LoggedCommand } from '../../../shared/api/responses';
 import type { BuyAnswer } from '../../../shared/commands/buy';
 import type { Evidence } from '../checker';
 import type { Code } from '../findings';

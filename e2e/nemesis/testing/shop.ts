@@ -1,9 +1,9 @@
 import { Tickets } from '../../../main/tickets';
-import type { Answer, CommandResult, LogEntryView, LoggedCommand } from '../../../shared/answers';
+import type { Answer, CommandResult, LogEntryView, LoggedCommand } from '../../../shared/api/responses';
 import { ALPHA } from '../../../shared/constants';
-import type { EventSpec } from '../../../shared/site';
+import type { EventSpec } from '../../../shared/domain/site';
+import type { Command, Member, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
-import type { Command, Member, Value } from '../../../shared/values';
 import type { CommandCall, Shown } from '../history';
 import type { Dump } from '../logs';
 import type { EventPlan } from '../pools';

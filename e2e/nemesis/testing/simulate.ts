@@ -1,5 +1,5 @@
 import { Random } from '../../../main/simulator/random';
-import type { Answer } from '../../../shared/answers';
+import type { Answer } from '../../../shared/api/responses';
 import type { Evidence } from '../checker';
 import { attemptOf, type CommandCall, type Frame, type HistoryLine, type ShowCall } from '../history';
 import { type Issued, Shop } from './shop';

@@ -1,4 +1,4 @@
-import type { Answer } from '../../../shared/answers';
+import type { Answer } from '../../../shared/api/responses';
 import type { Evidence } from '../checker';
 import { attemptOf, type BuyCall, type CommandCall, type HistoryLine } from '../history';
 import { Shop } from './shop';

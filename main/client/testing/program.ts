@@ -2,7 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { build } from 'vite';
-import type { Answer } from '../../../shared/answers';
+import type { Answer } from '../../../shared/api/responses';
 
 export type LinedAnswer = Answer & { readonly line: number };
 

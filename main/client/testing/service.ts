@@ -1,9 +1,9 @@
 import { EventEmitter, once } from 'node:events';
-import type { Answer, LogEntryView, ProgressAnswer } from '../../../shared/answers';
-import { HELP_TEXT } from '../../../shared/commandLine';
+import type { Request } from '../../../shared/api/requests';
+import type { Answer, LogEntryView, ProgressAnswer } from '../../../shared/api/responses';
+import type { Actor, KioskService } from '../../../shared/api/service';
+import { HELP_TEXT } from '../../../shared/commands/commandLine';
 import { SHOW_ENTRIES_MAX, type ShowAnswer } from '../../../shared/commands/show';
-import type { Request } from '../../../shared/requests';
-import type { Actor, KioskService } from '../../../shared/service';
 
 type Handler = (request: Request, onProgress: (progress: ProgressAnswer) => void) => Promise<Answer> | Answer;
 

@@ -1,10 +1,10 @@
-import type { LedgerRecord } from '../../../shared/reserves';
-import { type Command, commandSchema } from '../../../shared/values';
+import type { LedgerRecord } from '../../../shared/domain/reserves';
+import { type Command, commandSchema } from '../../../shared/log/values';
 import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, Event } from '../effects';
 import { Escrow } from '../escrow';
-import type { ReserveParts } from '../reserveParts';
+import type { ReserveParts } from '../reserveDeps';
 import { ENGINE_RULES } from '../rules';
 
 export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };

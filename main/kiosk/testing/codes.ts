@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { TicketCode } from '../../../shared/codes';
+import type { TicketCode } from '../../../shared/domain/codes';
 import { ticketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
 import type { Processes } from './processes';

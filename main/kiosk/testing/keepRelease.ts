@@ -1,12 +1,12 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import type { AppliedEntry } from '../../../shared/appliedEntry';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import type { BuyAnswer } from '../../../shared/commands/buy';
 import type { RefundsAnswer } from '../../../shared/commands/refunds';
 import { PERMISSIONS } from '../../../shared/constants';
-import { commandsOf } from '../../../shared/values';
+import type { AppliedEntry } from '../../../shared/log/appliedEntry';
+import { commandsOf } from '../../../shared/log/values';
 import { readArchive } from '../../storage';
 import { bundle } from './bundle';
 import { codeOf, secretOf } from './codes';

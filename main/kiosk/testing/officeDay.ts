@@ -1,10 +1,10 @@
-import { parseLine } from '../../../shared/commandLine';
+import type { Request } from '../../../shared/api/requests';
 import type { GoodAnswer } from '../../../shared/commands';
 import { changesState } from '../../../shared/commands';
 import type { BuyAnswer } from '../../../shared/commands/buy';
+import { parseLine } from '../../../shared/commands/commandLine';
 import type { AnswerOf } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
-import type { Request } from '../../../shared/requests';
 import { codeOf, secretOf } from './codes';
 import type { Processes } from './processes';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { LogEntryView } from '../../../shared/answers';
+import type { LogEntryView } from '../../../shared/api/responses';
 import type { StatusAnswer } from '../../../shared/commands/status';
 import type { DiskSite } from './disks';
 

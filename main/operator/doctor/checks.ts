@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { access, lstat, open, rm, stat, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import { EXPIRY_WARNING_MS } from '../../../shared/constants';
-import type { SiteFile } from '../../../shared/site';
+import type { SiteFile } from '../../../shared/domain/site';
 import { BUNDLE_FILES, type Bundle, bundleFolder, expiryOf, serialOf } from '../../site/load';
 import { renewal } from '../../site/remedies';
 import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';

@@ -1,4 +1,4 @@
-import type { SiteFile } from '../../../shared/site';
+import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { type Check, good, warning } from './checks';
 

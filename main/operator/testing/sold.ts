@@ -1,8 +1,8 @@
-import type { AppliedEntry } from '../../../shared/appliedEntry';
 import { RESERVES_VERSION } from '../../../shared/constants';
-import type { ReserveSale } from '../../../shared/reserves';
+import type { ReserveSale } from '../../../shared/domain/reserves';
+import type { AppliedEntry } from '../../../shared/log/appliedEntry';
+import type { Command, Founding, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
-import type { Command, Founding, Value } from '../../../shared/values';
 import { witnessFolder } from '../../site/folders';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';

@@ -1,14 +1,14 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
-import { isOnDay } from '../../../shared/gate';
-import { say } from '../../../shared/said';
+import { isOnDay } from '../../../shared/domain/gate';
+import { say } from '../../../shared/i18n/messages';
 import type { Key, LastAdmission } from '../admissions';
-import { placeOf } from '../places';
 import type { Pool } from '../pool';
 import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
 import { numbersIn, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
-import type { Meaning, State } from './meaning';
+import { placeOf } from '../ticketIndex';
+import type { Meaning, State } from './handler';
 
 /** A ticket at a gate. */
 export type Scanned = Pick<AdmitCommand, 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at'>;

@@ -1,14 +1,14 @@
 import type { BuyCommand } from '../../../shared/commands/buy';
-import { inCoins } from '../../../shared/money';
-import type { Paid, Payment } from '../../../shared/payment';
-import { say } from '../../../shared/said';
-import { paidOf, takingsOf } from '../../../shared/takings';
-import type { Command } from '../../../shared/values';
+import { inCoins } from '../../../shared/domain/money';
+import type { Paid, Payment } from '../../../shared/domain/payment';
+import { paidOf, takingsOf } from '../../../shared/domain/takings';
+import { say } from '../../../shared/i18n/messages';
+import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknownHold } from '../refusals';
 import { type NewSale, type SaleItem, saleResult, ticketsOf } from '../sales';
 import { notOpen } from '../shifts';
-import type { Meaning, State } from './meaning';
+import type { Meaning, State } from './handler';
 import { recall, tooFew } from './recall';
 
 /** All items or none. Two kiosks may want the last ticket: the order of the log decides. */

@@ -1,12 +1,12 @@
-import type { CommandResult } from '../../../shared/answers';
+import type { CommandResult } from '../../../shared/api/responses';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { RequestId } from '../../../shared/commands/fields';
-import { say } from '../../../shared/said';
-import { takingsOf } from '../../../shared/takings';
-import type { Command } from '../../../shared/values';
+import { takingsOf } from '../../../shared/domain/takings';
+import { say } from '../../../shared/i18n/messages';
+import type { Command } from '../../../shared/log/values';
 import { notLive, refused } from '../refusals';
 import { placesLeft, type Sale, saleId, soldItems, totalOf } from '../sales';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 import { isUsed, takeBack, uncount } from './takeBack';
 
 /**

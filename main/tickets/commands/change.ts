@@ -1,7 +1,7 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
-import { say } from '../../../shared/said';
+import { say } from '../../../shared/i18n/messages';
 import { refused, withdrawn } from '../refusals';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 import { lent } from './recall';
 
 /** The leader has decided what becomes of the change; the log carries its answer. */

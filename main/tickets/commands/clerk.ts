@@ -1,8 +1,8 @@
-import { type Clerk, MAX_CLERKS } from '../../../shared/clerks';
 import type { ClerkCommand } from '../../../shared/commands/clerk';
-import { say } from '../../../shared/said';
+import { type Clerk, MAX_CLERKS } from '../../../shared/domain/clerks';
+import { say } from '../../../shared/i18n/messages';
 import { refused } from '../refusals';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 
 /** A site that has clerks always keeps an active one who can manage the others. */
 export const clerk: Meaning<ClerkCommand> = {

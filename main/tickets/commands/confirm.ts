@@ -1,10 +1,10 @@
-import type { CommandResult } from '../../../shared/answers';
+import type { CommandResult } from '../../../shared/api/responses';
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
-import { say } from '../../../shared/said';
-import { placeOf } from '../places';
+import { say } from '../../../shared/i18n/messages';
 import { refused, unknownSale } from '../refusals';
 import type { PaperTable } from '../sales';
-import type { Meaning } from './meaning';
+import { placeOf } from '../ticketIndex';
+import type { Meaning } from './handler';
 
 /** The paper is there or certainly not, whatever has become of the sale since. */
 export const confirm = {

@@ -1,11 +1,11 @@
-import type { CommandResult } from '../../../shared/answers';
+import type { CommandResult } from '../../../shared/api/responses';
 import type { EventCommand } from '../../../shared/commands/event';
-import { momentOf } from '../../../shared/life';
-import { say } from '../../../shared/said';
-import type { CategorySpec } from '../../../shared/site';
+import { momentOf } from '../../../shared/domain/eventTimes';
+import type { CategorySpec } from '../../../shared/domain/site';
+import { say } from '../../../shared/i18n/messages';
 import { Pool } from '../pool';
 import { refused, unknownCategory, unknownEvent } from '../refusals';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 
 /** Events that a site can have, those that are over counted. */
 const MAX_EVENTS = 1_000;

@@ -1,8 +1,8 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
-import { momentOf } from '../../../shared/life';
-import { say } from '../../../shared/said';
+import { momentOf } from '../../../shared/domain/eventTimes';
+import { say } from '../../../shared/i18n/messages';
 import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 import { recall, tooFew } from './recall';
 
 /** Holds that an event can have at a time. */

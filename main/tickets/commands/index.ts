@@ -1,4 +1,4 @@
-import type { Command } from '../../../shared/values';
+import type { Command } from '../../../shared/log/values';
 import { admit } from './admit';
 import { buy } from './buy';
 import { cancel } from './cancel';
@@ -6,9 +6,9 @@ import { change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { event } from './event';
+import type { Meaning } from './handler';
 import { hold } from './hold';
 import { lend } from './lend';
-import type { Meaning } from './meaning';
 import { payment } from './payment';
 import { print } from './print';
 import { importSale, settle } from './settle';

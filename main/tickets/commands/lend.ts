@@ -1,6 +1,6 @@
 import type { LendCommand } from '../../../shared/commands/lend';
 import { numbersOfReserve } from '../reserves';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 
 /** Only a member gets a reserve, and one at a time. */
 export const lend: Meaning<LendCommand> = {

@@ -1,11 +1,11 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
-import { say } from '../../../shared/said';
-import { takingsOf } from '../../../shared/takings';
+import { takingsOf } from '../../../shared/domain/takings';
+import { say } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import { saleId, ticketsOf, totalOf } from '../sales';
 import { notOpen } from '../shifts';
 import { pay } from './buy';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 
 /** The report of a closed shift never changes, and a refund gives back what was paid. So it is corrected before both. */
 export const payment: Meaning<PaymentCommand> = {

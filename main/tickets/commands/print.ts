@@ -1,9 +1,9 @@
-import type { CommandResult } from '../../../shared/answers';
+import type { CommandResult } from '../../../shared/api/responses';
 import type { PrintCommand } from '../../../shared/commands/print';
-import { placeOf } from '../places';
 import { notLive, refunded, unknownSale } from '../refusals';
 import type { PaperTable } from '../sales';
-import type { Meaning } from './meaning';
+import { placeOf } from '../ticketIndex';
+import type { Meaning } from './handler';
 
 /**
  * Only tickets of a live sale are claimed, and each claim is counted, whatever becomes of the page. A receipt says

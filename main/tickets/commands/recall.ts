@@ -1,10 +1,10 @@
-import type { Reserve } from '../../../shared/reserves';
-import { say } from '../../../shared/said';
-import type { Command } from '../../../shared/values';
+import type { Reserve } from '../../../shared/domain/reserves';
+import { say } from '../../../shared/i18n/messages';
+import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { type Refused, refused } from '../refusals';
 import { numbersIn } from '../reserves';
-import type { State } from './meaning';
+import type { State } from './handler';
 
 /** A command that may have to recall reserves. */
 export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' }>;

@@ -1,16 +1,16 @@
 import type { Slot } from '../../../shared/ballot';
 import type { ImportCommand } from '../../../shared/commands/import';
 import type { Report, SettleCommand } from '../../../shared/commands/settle';
-import { askedItems, type Note, type ReserveSale } from '../../../shared/reserves';
-import { takingsOf } from '../../../shared/takings';
-import { placeOf } from '../places';
+import { askedItems, type Note, type ReserveSale } from '../../../shared/domain/reserves';
+import { takingsOf } from '../../../shared/domain/takings';
 import type { Pool } from '../pool';
 import { asPrinted, reserveOfSale } from '../reserves';
 import { SaleMatcher } from '../saleScan';
 import { type Sale, saleId, sameItems, soldItems, ticketsOf, totalOf } from '../sales';
+import { placeOf } from '../ticketIndex';
 import { unreportedKey, wasAdmittedUnreported } from './admit';
 import { cancel } from './cancel';
-import type { Meaning, State } from './meaning';
+import type { Meaning, State } from './handler';
 import { isUsed } from './takeBack';
 
 /** Notes that somebody has to act on. */

@@ -1,9 +1,9 @@
 import type { Slot } from '../../../shared/ballot';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { VoidCommand } from '../../../shared/commands/void';
-import { takingsOf } from '../../../shared/takings';
+import { takingsOf } from '../../../shared/domain/takings';
 import { partOf, type Sale, ticketsOf, totalOf } from '../sales';
-import type { State } from './meaning';
+import type { State } from './handler';
 
 /** Whether somebody was admitted with the ticket at this index in the sale. */
 export function isUsed({ admissions }: State, { row }: Sale, place: number): boolean {

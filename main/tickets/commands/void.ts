@@ -1,13 +1,13 @@
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_MS } from '../../../shared/constants';
-import { say } from '../../../shared/said';
-import { refundOf } from '../../../shared/takings';
-import { placeOf } from '../places';
+import { refundOf } from '../../../shared/domain/takings';
+import { say } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import { reserveOfSale } from '../reserves';
 import { partOf, placesLeft, saleId, soldItems, ticketsOf, totalOf } from '../sales';
 import { notOpen } from '../shifts';
-import type { Meaning } from './meaning';
+import { placeOf } from '../ticketIndex';
+import type { Meaning } from './handler';
 import { isUsed, takeBack } from './takeBack';
 
 /** The money comes from the drawer of whoever gives it back, whichever it went into. */

@@ -1,9 +1,9 @@
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
-import { say } from '../../../shared/said';
+import { say } from '../../../shared/i18n/messages';
 import { refused } from '../refusals';
 import { numbersOfReserve } from '../reserves';
 import { wasAdmittedUnreported } from './admit';
-import type { Meaning } from './meaning';
+import type { Meaning } from './handler';
 
 /** A reserve sells its lowest number first, so all numbers above the last sold one are unsold. A second write-off may free more. */
 export const writeOff: Meaning<WriteOffCommand> = {

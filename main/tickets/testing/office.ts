@@ -1,6 +1,6 @@
 import type { BuyCommand } from '../../../shared/commands/buy';
-import type { ReserveSale } from '../../../shared/reserves';
-import { commandSchema, type Value } from '../../../shared/values';
+import type { ReserveSale } from '../../../shared/domain/reserves';
+import { commandSchema, type Value } from '../../../shared/log/values';
 import { batch, buy, event, founding } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';

@@ -1,0 +1,183 @@
+import type { LogEntryView } from '../../shared/api/responses';
+import type { Slot } from '../../shared/ballot';
+import { PAGE_BYTES } from '../../shared/constants';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { Message } from '../../shared/log/messages';
+import { commandsOf } from '../../shared/log/values';
+import type { Archive } from '../storage';
+import { chainHash, FIRST_HASH } from '../tickets';
+import { logEntryView } from './logEntryView';
+import { readHistoryPage } from './page';
+
+/** Page size for reading, in bytes of JSON. */
+const READ_BYTES = 512 * 1024;
+/** Entries are written to the archive this much later, many at a time. Until then the journal has them. */
+const WRITE_AFTER_MS = 100;
+/** Entries hashed and written per turn of the event loop, so that a sale does not have to wait long. */
+const TURN_ENTRIES = 8;
+/** Most entries that wait for the archive. */
+const WAITING_MAX = 512;
+/** Page size for other kiosks; leaves room for the message around it. */
+const SENT_BYTES = PAGE_BYTES - 4 * 1024;
+
+/** A state that is known without the entries before it, from a snapshot. */
+export interface Base {
+  readonly slot: Slot;
+  readonly hash: string;
+}
+
+/**
+ * The applied log, as `show` and the window read it: the newest entries from memory, older ones from the archive by page. Missing
+ * history below a snapshot comes from other kiosks, newest page first. Each page is checked by the chain of hashes.
+ */
+export class History {
+  private queue: AppliedEntry[] = [];
+  /** Writes to the archive run one after another. */
+  private turn: Promise<void> = Promise.resolve();
+  private timer: NodeJS.Timeout | null = null;
+  private failed = false;
+
+  constructor(
+    private readonly archive: Archive,
+    private base: Base,
+    private readonly onFault: (error: Error) => void,
+  ) {}
+
+  add(entry: AppliedEntry): void {
+    this.queue.push(entry);
+    if (this.queue.length === WAITING_MAX) void this.flush();
+    else this.timer ??= setTimeout(() => void this.flush(), WRITE_AFTER_MS);
+  }
+
+  /** The application was replaced by a snapshot. */
+  restart(base: Base): void {
+    this.base = base;
+  }
+
+  /** Resolves once everything added is in the archive. */
+  flush(): Promise<void> {
+    return this.inTurn(() => this.write());
+  }
+
+  get last(): Slot {
+    return Math.max(this.queue.at(-1)?.slot ?? 0, this.archive.last, this.base.slot);
+  }
+
+  /** Time of the newest command in the archive, by the wall clock; null for none. */
+  async lastSoldAt(): Promise<number | null> {
+    for (let to = this.archive.last; to > 0; ) {
+      const entries = await this.archive.readBack(to, SENT_BYTES);
+      const command = entries.flatMap(({ value }) => commandsOf(value)).at(-1);
+      if (entries.length === 0 || command !== undefined) return command?.at ?? null;
+      to = entries[0]!.slot - 1;
+    }
+    return null;
+  }
+
+  /** The history is complete from this slot up to the newest. */
+  get firstSlot(): Slot {
+    if (this.archive.last > this.base.slot) return this.archive.firstSlot;
+    if (this.archive.last === this.base.slot && this.base.slot > 0) return this.archive.firstSlot;
+    return this.base.slot + 1;
+  }
+
+  /** The available entries of slots [from, to], oldest first. */
+  async range(from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
+    return (await this.entries(Math.max(from, this.firstSlot, 1), to)).map(logEntryView);
+  }
+
+  /** Entries of slots [from, to] with commands about the event; other commands are left out. */
+  async ofEvent(event: string, from: Slot, to: Slot): Promise<readonly LogEntryView[]> {
+    return (await this.range(from, to)).flatMap((view) => {
+      const commands = view.commands.filter((command) => itemsIn(command).some((item) => item.event === event));
+      return commands.length === 0 ? [] : [{ ...view, commands }];
+    });
+  }
+
+  /** The newest missing slot, or null. */
+  get missingTo(): Slot | null {
+    return this.firstSlot <= 1 ? null : this.firstSlot - 1;
+  }
+
+  /** The page for another kiosk; null if it is not here. */
+  async page(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
+    await this.flush();
+    const entries = await this.archive.readBack(to, Math.min(bytes, SENT_BYTES));
+    const first = entries[0];
+    if (first === undefined) return null;
+    const before = first.slot === 1 ? FIRST_HASH : (await this.archive.readBack(first.slot - 1, 1)).at(-1)?.hash;
+    return before === undefined ? null : { t: 'history-page', to, before, entries: [...entries] };
+  }
+
+  /** Stores a requested page. Returns false if its hashes don't fit. */
+  async take(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
+    const { firstSlot } = this;
+    const entries = readHistoryPage(message);
+    const last = entries?.at(-1);
+    if (entries === null || last === undefined || last.slot !== firstSlot - 1) return false;
+    let hash = message.before;
+    for (const { slot, value, results, hash: said } of entries) {
+      hash = chainHash(hash, slot, value, results);
+      if (hash !== said) return false;
+    }
+    if (!(await this.joins(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
+    await this.inTurn(() => this.archive.insert(entries));
+    return true;
+  }
+
+  /** Whether `hash` is the state hash before slot `next`. */
+  private async joins(hash: string, next: Slot): Promise<boolean> {
+    if (next === this.base.slot + 1) return hash === this.base.hash;
+    const [entry] = await this.archive.read(next, 1);
+    return entry !== undefined && chainHash(hash, next, entry.value, entry.results) === entry.hash;
+  }
+
+  private async entries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
+    const found: AppliedEntry[] = [];
+    for (let slot = from; slot <= to; ) {
+      const page = await this.archive.read(slot, READ_BYTES);
+      if (page.length === 0) {
+        if (this.firstSlot <= slot) break;
+        // A damaged file was just set aside. Start again after the gap.
+        found.length = 0;
+        slot = this.firstSlot;
+        continue;
+      }
+      found.push(...page.filter((entry) => entry.slot <= to));
+      slot = page.at(-1)!.slot + 1;
+    }
+    const next = (found.at(-1)?.slot ?? from - 1) + 1;
+    found.push(...this.queue.filter(({ slot }) => slot >= next && slot <= to));
+    return found;
+  }
+
+  private inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.turn.then(work);
+    this.turn = done.catch(() => {});
+    return done;
+  }
+
+  private async write(): Promise<void> {
+    if (this.timer !== null) clearTimeout(this.timer);
+    this.timer = null;
+    try {
+      while (this.queue.length > 0 && !this.failed) {
+        const batch = this.queue.slice(0, TURN_ENTRIES);
+        await this.archive.append(batch);
+        this.queue = this.queue.slice(batch.length);
+        if (this.queue.length > 0) await new Promise(setImmediate);
+      }
+    } catch (error) {
+      this.failed = true;
+      this.onFault(error as Error);
+    }
+  }
+}
+
+/** Everything in a command that names tickets of an event. */
+function itemsIn({
+  items = [],
+  result: { sales = [], lent = [], freed = [] },
+}: LogEntryView['commands'][number]): readonly { readonly event: string }[] {
+  return [...items, ...sales.flatMap((sale) => sale.items), ...lent, ...freed];
+}

@@ -1,0 +1,55 @@
+import { expect, it, vi } from 'vitest';
+import { buy } from '../tickets/fixtures';
+import { Office } from '../tickets/testing/office';
+import { OpenRequests } from './pendingRequests';
+
+const BUY = buy('a', '1 match');
+
+/** Request `a` is in flight. The ledger sells it ticket 1, and the log ticket 11. */
+function inFlight(soldAlone: boolean) {
+  const office = new Office();
+  office.sellAlone('a', '1 match');
+  const propose = vi.fn();
+  const requests = new OpenRequests({
+    now: () => 0,
+    propose,
+    withdraw: vi.fn(),
+    known: () => null,
+    selling: () => false,
+    alone: () => true,
+    soldAlone: () => soldAlone,
+  });
+  const outcome = requests.start(BUY, 5_000);
+  requests.onDeparted('a');
+  return { requests, outcome, propose, fromLedger: office.ledger.answer(BUY)!, fromLog: office.give(BUY)! };
+}
+
+it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {
+  const { requests, outcome, fromLedger, fromLog } = inFlight(true);
+  requests.onBatch([BUY], [fromLog], 4);
+  requests.onAnswered(BUY, fromLedger);
+  expect(await outcome).toMatchObject({ result: { items: [{ tickets: [1] }] } });
+});
+
+it('an offline sale has an unknown outcome if the disk fails after that try was applied', async () => {
+  const { requests, outcome, fromLog } = inFlight(true);
+  requests.onBatch([BUY], [fromLog], 4);
+  requests.fail();
+  expect(await outcome).toEqual({ kind: 'timeout' });
+});
+
+it("another request with the same id does not get the ledger's answer to the first", async () => {
+  const { requests, propose, fromLedger } = inFlight(true);
+  const other = requests.start(buy('a', '2 match'), 5_000);
+  requests.onAnswered(BUY, fromLedger);
+  expect(propose).toHaveBeenCalledTimes(3);
+  requests.fail();
+  expect(await other).toEqual({ kind: 'timeout' });
+});
+
+it('a request that has recalled reserves stays in flight', async () => {
+  const { requests, outcome } = inFlight(false);
+  requests.onBatch([BUY], [new Office().give(buy('a', '95 match'))!], 4);
+  requests.fail();
+  expect(await outcome).toEqual({ kind: 'timeout' });
+});

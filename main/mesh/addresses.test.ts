@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import type { SiteFile } from '../../shared/domain/site';
+import { Addresses, listenHost } from './addresses';
+
+const spec = (id: number, host: string) => ({ id, name: `Gate ${id}`, host, port: 7_400 + id, priority: 0 });
+const site = (...hosts: readonly string[]) => ({ kiosks: hosts.map((host, index) => spec(index + 1, host)) }) as unknown as SiteFile;
+const member = (kiosk: number, host: string) => ({ ...spec(kiosk, host), kiosk, incarnation: 'i' });
+
+it('a kiosk is dialled at its newest addresses, and shown with the newest one', () => {
+  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
+  const hosts = () => addresses.peers().map(({ host }) => host);
+  expect(addresses.fromMembers([member(2, '10.0.1.2')])).toBe(true);
+  expect(hosts()).toEqual(['10.0.1.2', '10.0.0.2']);
+  // Addresses that the file had before are not new.
+  expect(addresses.fromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
+  expect(addresses.fromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
+  expect(addresses.get(2)?.host).toBe('10.0.2.2');
+  for (const third of [3, 4, 5]) addresses.fromMembers([member(2, `10.0.${third}.2`)]);
+  expect(hosts()).toEqual(['10.0.5.2', '10.0.4.2', '10.0.3.2', '10.0.2.2']);
+});
+
+it('an address heard on the network is dialled, but not shown', () => {
+  const addresses = new Addresses(site('10.0.0.1', '10.0.0.2'), 1);
+  expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(true);
+  expect(addresses.fromNetwork({ kiosk: 3, host: '10.0.0.9', port: 1 })).toBe(false);
+  expect(addresses.peers().map(({ kiosk, isHearsay }) => [kiosk, isHearsay === true])).toEqual([
+    [2, false],
+    [3, true],
+  ]);
+  expect(addresses.all().map(({ kiosk }) => kiosk)).toEqual([1, 2]);
+});
+
+it('a kiosk listens on all addresses, unless the whole site is on one machine', () => {
+  const own = spec(1, '127.0.0.1');
+  expect(listenHost(site('127.0.0.1', '::1', 'localhost'), own)).toBe('127.0.0.1');
+  expect(listenHost(site('127.0.0.1', 'gate-2'), own)).toBe(undefined);
+});

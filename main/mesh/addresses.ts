@@ -1,0 +1,106 @@
+import type { KioskId } from '../../shared/ballot';
+import type { KioskSpec, SiteFile } from '../../shared/domain/site';
+import type { Hello } from '../../shared/log/messages';
+import type { Command, Member, Value } from '../../shared/log/values';
+import type { PeerAddress } from './index';
+
+interface Known extends PeerAddress {
+  readonly name: string;
+}
+
+/** Most addresses to try for one kiosk. */
+const ADDRESSES_PER_KIOSK = 4;
+
+/**
+ * The known addresses of the kiosks, from the site file, the log, the operator and the kiosks themselves. Any of them may be out of
+ * date (after all kiosks have moved, the log is wrong until there is a majority), so the newest few are all tried.
+ */
+export class Addresses {
+  /** Newest first. */
+  private readonly known = new Map<KioskId, readonly Known[]>();
+  private readonly heard = new Map<KioskId, PeerAddress>();
+  private listed: readonly KioskSpec[] = [];
+
+  constructor(
+    site: SiteFile,
+    private readonly self: KioskId,
+  ) {
+    this.fromSite(site);
+  }
+
+  /** Returns true if an address is new. Addresses that the file had before don't count. */
+  fromSite({ kiosks }: SiteFile): boolean {
+    const before = this.listed;
+    this.listed = kiosks;
+    return kiosks
+      .filter(({ id, host, port }) => !before.some((old) => old.id === id && old.host === host && old.port === port))
+      .reduce((changed, { id, name, host, port }) => this.learn({ kiosk: id, name, host, port }) || changed, false);
+  }
+
+  fromLog(value: Value): boolean {
+    return (value.kind === 'founding' || value.kind === 'configuration') && this.fromMembers(value.members);
+  }
+
+  /** Members from the log or from a snapshot. */
+  fromMembers(members: readonly Member[]): boolean {
+    return members.reduce((changed, member) => this.learn(member) || changed, false);
+  }
+
+  /** The address that a kiosk gives itself. */
+  fromHello(hello: Hello): boolean {
+    return this.learn(hello);
+  }
+
+  /** An address heard on the network, perhaps a false one. The kiosk there has to prove its identity. */
+  fromNetwork(address: PeerAddress): boolean {
+    const { kiosk, host, port } = address;
+    const before = this.heard.get(kiosk);
+    if (before?.host === host && before.port === port) return false;
+    this.heard.set(kiosk, { ...address, isHearsay: true });
+    return true;
+  }
+
+  /** The address in a command that adds or moves a kiosk. */
+  fromCommand(command: Command): boolean {
+    if (command.op !== 'change' || (command.change.kind !== 'add' && command.change.kind !== 'address')) return false;
+    const { kiosk, host, port } = command.change;
+    if (host === undefined || port === undefined) return false;
+    return this.learn({ kiosk, name: this.get(kiosk)?.name ?? `Kiosk ${kiosk}`, host, port });
+  }
+
+  get(kiosk: KioskId): Known | undefined {
+    return this.known.get(kiosk)?.[0];
+  }
+
+  /** Each kiosk with its newest address. */
+  all(): readonly Known[] {
+    return [...this.known.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
+  }
+
+  /** All addresses of all other kiosks, for dialling. */
+  peers(): readonly PeerAddress[] {
+    return [...[...this.known.values()].flat(), ...this.heard.values()].filter(({ kiosk }) => kiosk !== this.self);
+  }
+
+  private learn({ kiosk, name, host, port }: Known): boolean {
+    const before = this.known.get(kiosk) ?? [];
+    const [newest] = before;
+    if (newest?.host === host && newest.port === port && newest.name === name) return false;
+    const others = before.filter((other) => other.host !== host || other.port !== port);
+    this.known.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
+    return true;
+  }
+}
+
+/** Whether only this machine can reach the address. */
+export function isLoopback(host: string): boolean {
+  return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);
+}
+
+/**
+ * The address to listen on; undefined for all. The address in the site file is for the other kiosks: this machine may resolve its
+ * own name to 127.0.1.1, or get its address later. If the whole site is on one machine, listens on loopback only.
+ */
+export function listenHost({ kiosks }: SiteFile, self: KioskSpec): string | undefined {
+  return kiosks.every(({ host }) => isLoopback(host)) ? self.host : undefined;
+}

@@ -1,0 +1,86 @@
+import { createHash } from 'node:crypto';
+import type { EventEmitter } from 'node:events';
+import { Bonjour } from 'bonjour-service';
+import { kioskIdSchema } from '../../shared/ballot';
+import type { KioskSpec } from '../../shared/domain/site';
+import { withTimeout } from '../../shared/timeout';
+import { isLoopback } from './addresses';
+import type { PeerAddress } from './index';
+
+const TYPE = 'quorum-kiosk';
+const MARK_LETTERS = 16;
+/** How often the network is searched. */
+const ASK_MS = 15_000;
+const GOODBYE_MS = 500;
+const LOOPBACK = '127.0.0.1';
+
+export interface NearbyOptions {
+  readonly uid: string;
+  readonly self: KioskSpec;
+  /** A kiosk of this site may be at this address. Anybody can claim that; a link needs a certificate of the site. */
+  readonly onFound: (address: PeerAddress) => void;
+  /** Called once if the search doesn't work on this network. */
+  readonly log: (line: string) => void;
+}
+
+/** The part of multicast-dns, a dependency of bonjour-service, that is used here. */
+interface MulticastDns extends EventEmitter {
+  query(name: string, type: 'PTR'): void;
+}
+
+interface Response {
+  readonly answers: readonly DnsRecord[];
+  readonly additionals: readonly DnsRecord[];
+}
+
+interface DnsRecord {
+  readonly type: string;
+  readonly name: string;
+  readonly data: unknown;
+}
+
+/** Finds kiosks of this site on the same network by multicast DNS, even if the site file and the log have wrong addresses. */
+export class Nearby {
+  private readonly bonjour: Bonjour;
+  private readonly asking: NodeJS.Timeout;
+  private failed = false;
+
+  constructor(private readonly options: NearbyOptions) {
+    const { uid, self } = options;
+    // The site's uid is not published.
+    const mark = createHash('sha256').update(uid).digest('hex').slice(0, MARK_LETTERS);
+    const isKiosk = new RegExp(`^${TYPE}-${mark}-(\\d+)\\._${TYPE}\\._tcp\\.local$`);
+    // A site on one machine is announced only on that machine.
+    const where: object = isLoopback(self.host) ? { interface: LOOPBACK, bind: '0.0.0.0' } : {};
+    this.bonjour = new Bonjour(where, (error: Error) => this.fail(error));
+    const { mdns } = (this.bonjour as unknown as { readonly server: { readonly mdns: MulticastDns } }).server;
+    // The library doesn't report a port in use. An unhandled error event would end the process.
+    mdns.on('error', (error: Error) => this.fail(error));
+    mdns.on('response', ({ answers, additionals }: Response, { address }: { readonly address: string }) => {
+      for (const { type, name, data } of [...answers, ...additionals]) {
+        const kiosk = kioskIdSchema.safeParse(Number(isKiosk.exec(name)?.[1]));
+        if (type !== 'SRV' || !kiosk.success || kiosk.data === self.id) continue;
+        options.onFound({ kiosk: kiosk.data, host: address, port: (data as { readonly port: number }).port });
+      }
+    });
+    this.bonjour.publish({ name: `${TYPE}-${mark}-${self.id}`, type: TYPE, port: self.port, probe: false, disableIPv6: true });
+    const ask = () => mdns.query(`_${TYPE}._tcp.local`, 'PTR');
+    ask();
+    this.asking = setInterval(ask, ASK_MS);
+    this.asking.unref();
+  }
+
+  /** Announces the end, if the network allows it in time. */
+  close(): Promise<void> {
+    clearInterval(this.asking);
+    if (this.failed) return Promise.resolve();
+    const announced = new Promise<void>((resolve) => this.bonjour.unpublishAll(() => this.bonjour.destroy(() => resolve())));
+    return withTimeout(announced, GOODBYE_MS, 'the announcement').catch(() => undefined);
+  }
+
+  private fail(error: Error): void {
+    if (this.failed) return;
+    this.failed = true;
+    this.options.log(`can't search this network for kiosks (${error.message}); only known addresses are tried`);
+  }
+}

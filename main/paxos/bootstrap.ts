@@ -1,0 +1,138 @@
+import type { FoundingWait } from '../../shared/api/service';
+import { canonicalJson } from '../../shared/hash';
+import { type Said, said } from '../../shared/i18n/messages';
+import type { Core } from './core';
+import type { Election } from './election';
+import type { Identity, Millis } from './inputs';
+import { sameIdentity } from './quorum';
+import { HEARTBEAT_MS } from './timing';
+import type { Ballot, Founding as FoundingValue, KioskId, Member } from './types';
+
+/**
+ * The founding of a site. Each founder starts with an empty folder and durably signs one list of all founders' incarnations. The
+ * list that all have signed becomes slot 1. An incarnation signs only once, so two lists can't both be signed by all.
+ */
+export class Founding {
+  private readonly signatures = new Map<KioskId, string>();
+  private sentAt: Millis = Number.NEGATIVE_INFINITY;
+  /** Why the signature of a kiosk does not fit, by kiosk. */
+  private readonly disagreements = new Map<KioskId, Said>();
+
+  constructor(
+    private readonly core: Core,
+    private readonly election: Election,
+  ) {}
+
+  get isFounder(): boolean {
+    return this.core.config.mayFound && this.core.config.founders.includes(this.core.config.self.kiosk);
+  }
+
+  /** What the founding waits for; null once the site is founded. */
+  get waiting(): FoundingWait | null {
+    if (this.core.founded) return null;
+    if (!this.isFounder) {
+      const hasLog = this.election.all().some(({ status }) => status !== null && status.chosen > 0);
+      return { kind: this.core.config.mayFound || hasLog ? 'connecting' : 'no_sales' };
+    }
+    const [disagreement] = this.disagreements.values();
+    if (disagreement !== undefined) return { kind: 'disagreement', said: disagreement };
+    const missing = this.others().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
+    const awaited = missing.length > 0 ? missing : this.others().filter((kiosk) => !this.signatures.has(kiosk));
+    return { kind: 'founding', awaited };
+  }
+
+  /** Signs, sends the signature, and checks whether all have signed. Runs after every input until the site is founded. */
+  advance(): void {
+    const { core } = this;
+    if (core.founded || !this.isFounder) return;
+    if (core.signed === null) {
+      const founding = this.propose();
+      if (founding === null) return;
+      core.signed = founding;
+      core.write({ t: 'sign', founding });
+      this.sentAt = Number.NEGATIVE_INFINITY;
+    }
+    if (core.now - this.sentAt >= HEARTBEAT_MS) {
+      this.sentAt = core.now;
+      for (const kiosk of this.others()) this.tell(kiosk);
+    }
+    this.conclude(core.signed);
+  }
+
+  onSign(from: Identity, founding: FoundingValue): void {
+    const { core } = this;
+    if (core.founded || !founding.members.some((member) => sameIdentity(member, from))) return;
+    this.signatures.set(from.kiosk, canonicalJson(founding));
+    const mine = founding.members.find((member) => member.kiosk === core.config.self.kiosk);
+    const disagreement = this.disagreement(from.kiosk, founding, mine);
+    if (disagreement === null) this.disagreements.delete(from.kiosk);
+    else this.disagreements.set(from.kiosk, disagreement);
+  }
+
+  onConnected(kiosk: KioskId): void {
+    if (!this.core.founded && this.core.signed !== null) this.tell(kiosk);
+  }
+
+  private disagreement(kiosk: KioskId, founding: FoundingValue, mine: Member | undefined): Said | null {
+    const { core } = this;
+    if (founding.uid !== core.config.uid) return said('founder_of_other_site', kiosk);
+    if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) {
+      return said('founder_of_earlier_data', kiosk);
+    }
+    if (core.signed === null || canonicalJson(core.signed) === canonicalJson(founding)) return null;
+    return describeDifference(kiosk, core.signed, founding);
+  }
+
+  private others(): readonly KioskId[] {
+    return this.core.config.founders.filter((kiosk) => kiosk !== this.core.config.self.kiosk);
+  }
+
+  private tell(kiosk: KioskId): void {
+    if (this.core.signed === null || this.election.neighbour(kiosk) === undefined || !this.others().includes(kiosk)) return;
+    this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signed });
+  }
+
+  /** The list of founders, once all of them are linked. */
+  private propose(): FoundingValue | null {
+    const members: Member[] = [];
+    let version = this.core.config.foundingVersion ?? 1;
+    for (const kiosk of [...this.core.config.founders].sort((a, b) => a - b)) {
+      if (kiosk === this.core.config.self.kiosk) members.push(this.core.config.self);
+      else {
+        const neighbour = this.election.neighbour(kiosk);
+        // If a founder already has a log, the site exists: this kiosk learns that log.
+        if (neighbour === undefined || neighbour.status === null || neighbour.status.chosen > 0) return null;
+        const { incarnation, name, host, port, priority } = neighbour.peer;
+        members.push({ kiosk, incarnation, name, host, port, priority });
+        version = Math.min(version, neighbour.peer.supports);
+      }
+    }
+    const { uid, locality, events } = this.core.config;
+    return { kind: 'founding', uid, locality, members, events: [...events], ...(version > 1 ? { version } : {}) };
+  }
+
+  private conclude(signed: FoundingValue): void {
+    const { core } = this;
+    const text = canonicalJson(signed);
+    const signatures = this.others().filter((kiosk) => this.signatures.get(kiosk) === text).length + 1;
+    if (!core.rules.isFounded(signatures, core.config.founders.length)) return;
+    const ballot = foundingBallot(signed);
+    core.log.hold(1, ballot, signed);
+    core.write({ t: 'learn', slot: 1, ballot, value: signed });
+    core.log.choose(1);
+  }
+}
+
+/** The same at every founder, and below the ballot of every campaign. */
+function foundingBallot(founding: FoundingValue): Ballot {
+  const first = founding.members[0]!;
+  return { round: 0, priority: 0, kiosk: first.kiosk, incarnation: first.incarnation };
+}
+
+function describeDifference(kiosk: KioskId, mine: FoundingValue, theirs: FoundingValue): Said {
+  if (canonicalJson(mine.events) !== canonicalJson(theirs.events)) {
+    return said('founder_with_other_events', kiosk);
+  }
+  if (canonicalJson(mine.locality) !== canonicalJson(theirs.locality)) return said('founder_with_other_locality', kiosk);
+  return said('founder_with_other_list', kiosk);
+}

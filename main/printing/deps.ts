@@ -1,0 +1,47 @@
+import type { Paper } from '../../shared/api/printing';
+import type { Answer } from '../../shared/api/responses';
+import type { SaleView } from '../../shared/api/service';
+import type { ConfirmRequest } from '../../shared/commands/confirm';
+import type { PrintRequest } from '../../shared/commands/print';
+import type { PrintJob, SavedQueue } from './records';
+import type { Spooler } from './spooler';
+import type { TicketName } from './ticketNames';
+
+export interface QueueParts {
+  readonly kiosk: number;
+  readonly saved: SavedQueue;
+  /** The target of "PDF to a folder". */
+  readonly ticketFolder: string;
+  readonly spooler: Spooler;
+  readonly sale: (id: string) => SaleView | null;
+  /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
+  readonly isBeingCancelled: (requestId: string) => boolean;
+  /** Whether the kiosk sells from its reserve. */
+  readonly isAlone: () => boolean;
+  /** Sends claims and confirmations to the log. */
+  readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Answer>;
+  /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
+  readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
+  readonly log: (line: string) => void;
+  /** Delay before printers and old jobs are first looked at. Starting the kiosk is more urgent. */
+  readonly firstLookMs?: number;
+}
+
+/**
+ * A kiosk that sells alone can claim and confirm only the sales in its ledger. It doesn't try the others, because each try would hold up
+ * the next customer's tickets.
+ */
+export function needsNetwork(parts: Pick<QueueParts, 'sale' | 'isAlone'>, sale: string): boolean {
+  return parts.isAlone() && parts.sale(sale)?.unreported !== true;
+}
+
+export interface PrintOrder {
+  readonly sale: SaleView;
+  readonly clerk: string;
+  /** Default: all tickets of the sale. */
+  readonly tickets?: readonly TicketName[] | undefined;
+  /** Print the sale's receipt instead of tickets. */
+  readonly receipt?: boolean | undefined;
+  readonly printer: string | null;
+  readonly paper: Paper;
+}

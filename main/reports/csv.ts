@@ -1,0 +1,79 @@
+import { wallClock } from '../../shared/domain/day';
+import { plainMoney } from '../../shared/domain/money';
+
+/** Without it, spreadsheets assume an old local encoding. */
+const BYTE_ORDER_MARK = '\uFEFF';
+const LINE_END = '\r\n';
+
+/** Plain text may come from people, so it is made harmless. `at` is a time in ms since 1970. */
+export type CsvCell = string | number | { readonly cents: number } | { readonly at: number } | { readonly id: string };
+
+/** What a spreadsheet of a language and a place expects. */
+export interface CsvFormat {
+  readonly decimalComma: boolean;
+  readonly currency: string;
+  readonly timeZone: string;
+}
+
+/** Makes a CSV file (RFC 4180) that a spreadsheet opens correctly. Text that it would run as a formula is made harmless. */
+export class CsvTable {
+  private readonly parts: string[] = [BYTE_ORDER_MARK];
+  private count = -1;
+
+  constructor(
+    header: readonly string[],
+    private readonly format: CsvFormat,
+  ) {
+    this.add([header]);
+  }
+
+  /** Number of lines without the header. */
+  get rows(): number {
+    return this.count;
+  }
+
+  add(rows: readonly (readonly CsvCell[])[]): void {
+    this.count += rows.length;
+    this.parts.push(rows.map((row) => `${row.map((cell) => this.quoted(cell)).join(this.separator)}${LINE_END}`).join(''));
+  }
+
+  text(): string {
+    return this.parts.join('');
+  }
+
+  /** Where the comma is the decimal mark, spreadsheets expect another separator. */
+  private get separator(): string {
+    return this.format.decimalComma ? ';' : ',';
+  }
+
+  private quoted(cell: CsvCell): string {
+    const text = this.cellText(cell);
+    return /["\r\n]/.test(text) || text.includes(this.separator) ? `"${text.replaceAll('"', '""')}"` : text;
+  }
+
+  private cellText(cell: CsvCell): string {
+    const { decimalComma, currency, timeZone } = this.format;
+    if (typeof cell === 'number') return String(cell);
+    if (typeof cell === 'string') return DATE.test(cell) ? `\t${cell}` : harmless(cell);
+    if ('id' in cell) return asText(cell.id);
+    if ('at' in cell) return new Date(wallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
+    const amount = plainMoney(cell.cents, currency);
+    return decimalComma ? amount.replace('.', ',') : amount;
+  }
+}
+
+/** Text that a spreadsheet would turn into a date, for example `6-12` for an age. */
+const DATE = /^\d+\s?[-/.]\s?\d+/;
+
+/** Sale 12.10 is not the number 12.1, and "mar-4" is no date: after a tab, which nobody sees, they stay text. */
+function asText(id: string): string {
+  return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : harmless(id);
+}
+
+/**
+ * Puts an apostrophe before text that begins like a formula. Japanese spreadsheets accept full-width signs, too, and where cells
+ * are separated by semicolons, as in much of Europe, a formula may follow each of them.
+ */
+function harmless(text: string): string {
+  return text.replace(/^(?=[\t\r\n])|(^|[;\t\r\n])(?=[=+\-@\uFF1D\uFF0B\uFF0D\uFF20])/g, "$1'");
+}

@@ -1,0 +1,38 @@
+import path from 'node:path';
+import type { Exported } from '../../shared/api/ipc';
+import type { CsvFile } from '../../shared/api/reports';
+import { told } from '../../shared/i18n/messages';
+import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
+
+/** Most files with the same name. */
+const NAMES_MAX = 1_000;
+
+/** Writes a CSV export. @throws Error with a message for the clerk */
+export async function writeExport(folder: string, { name, text, rows }: CsvFile): Promise<Exported> {
+  return { file: await writeFresh(folder, name, text), rows };
+}
+
+/** Writes a file under an unused name. @returns its path @throws Error with a message for the clerk */
+export async function writeFresh(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
+  try {
+    await makeFolder(folder, FOLDER_MODE);
+    const { name: base, ext } = path.parse(path.basename(name));
+    for (let copy = 1; copy <= NAMES_MAX; copy += 1) {
+      const file = path.join(folder, copy === 1 ? `${base}${ext}` : `${base}-${copy}${ext}`);
+      if (await writeNew(file, contents)) return file;
+    }
+  } catch (error) {
+    throw told('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
+  }
+  throw told('export_crowded', NAMES_MAX, folder);
+}
+
+async function writeNew(file: string, contents: string | Uint8Array): Promise<boolean> {
+  try {
+    await createDurably(file, contents);
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw error;
+  }
+}

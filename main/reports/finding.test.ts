@@ -1,0 +1,509 @@
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { SaleView } from '../../shared/api/service';
+import { PAYMENT_KINDS } from '../../shared/domain/money';
+import { said } from '../../shared/i18n/messages';
+import type { Command } from '../../shared/log/values';
+import { Tickets } from '../tickets';
+import { batch, event, founding } from '../tickets/fixtures';
+import { Rows } from '../tickets/rows';
+import { exportCsv } from './exports';
+import { Hours } from './hours';
+import { Reports } from './reports';
+import { SalesTotals } from './salesTotals';
+import { searchSales } from './search';
+
+const HOUR_MS = 3_600_000;
+const CLERKS = ['ann', 'bob', 'çelik'];
+
+interface Deed {
+  readonly n: number;
+  readonly two: boolean;
+  readonly event: 'match' | 'gala';
+  readonly category: 'adult' | 'child';
+  readonly kiosk: number;
+  readonly clerk: number;
+  readonly at: number;
+  readonly payment: 'cash' | 'card';
+  /** What happens to the sale later. */
+  readonly end: 'live' | 'void' | 'cancel';
+}
+
+const deed: fc.Arbitrary<Deed> = fc.record({
+  n: fc.integer({ min: 1, max: 3 }),
+  two: fc.boolean(),
+  event: fc.constantFrom('match' as const, 'gala' as const),
+  category: fc.constantFrom('adult' as const, 'child' as const),
+  kiosk: fc.integer({ min: 1, max: 3 }),
+  clerk: fc.integer({ min: 0, max: 2 }),
+  at: fc.integer({ min: 0, max: 6 * HOUR_MS }),
+  payment: fc.constantFrom('cash' as const, 'card' as const),
+  end: fc.constantFrom('live' as const, 'live' as const, 'void' as const, 'cancel' as const),
+});
+
+function apply(tickets: Tickets, command: Command): void {
+  tickets.apply(tickets.applied + 1, batch(command));
+}
+
+/** Makes these sales, and undoes some of them. */
+function play(deeds: readonly Deed[], tickets = opened()): Tickets {
+  for (const [index, { n, two, event: of, category, kiosk, clerk, at, payment, end }] of deeds.entries()) {
+    const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
+    const items = [{ event: of, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
+    const slot = tickets.applied + 1;
+    apply(tickets, { op: 'buy', requestId: `r${slot}`, ...base, items, payment: { kind: payment } });
+    // Undone later, by another clerk at another kiosk.
+    const later = { kiosk: 9, clerk: 'max', issued: 0, at: at + HOUR_MS };
+    if (end === 'void') apply(tickets, { op: 'void', requestId: `v${index}`, ...later, sale: `${slot}.1` });
+    if (end === 'cancel') apply(tickets, { op: 'cancel', requestId: `c${index}`, ...later, target: `r${slot}` });
+  }
+  return tickets;
+}
+
+function opened(capacity = 1_000): Tickets {
+  const tickets = new Tickets();
+  tickets.apply(1, founding(event('match', capacity), event('gala', capacity)));
+  return tickets;
+}
+
+function partsOf(tickets: Tickets) {
+  return {
+    tickets: () => tickets,
+    readCode: (text: string) => {
+      const [word, sale = '', secret = 0] = text.split(' ');
+      if (word !== 'code') return { ok: false, why: said('code_unreadable') } as const;
+      return { ok: true, event: 'match', number: 1, sale, secret: Number(secret) } as const;
+    },
+  };
+}
+
+function totalsOf(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
+  return new SalesTotals({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
+}
+
+function exportParts(tickets: Tickets): Parameters<typeof exportCsv>[2] {
+  const salesTotals = totalsOf(() => tickets);
+  return {
+    site: 'ucsb',
+    locality: { currency: 'USD', timeZone: 'UTC' },
+    search: (query) => searchSales(query, partsOf(tickets)),
+    report: (query) => salesTotals.report(query),
+    shifts: (before, limit) => tickets.shifts.list(before, limit),
+  };
+}
+
+/** All sales, in the order of the log. */
+function all(tickets: Tickets): SaleView[] {
+  const sales: SaleView[] = [];
+  for (let slot = 2; slot <= tickets.applied; slot += 1) {
+    const sale = tickets.sale(`${slot}.1`);
+    if (sale !== null) sales.push(sale);
+  }
+  return sales;
+}
+
+describe('a search', () => {
+  it('finds the same as a check of every sale, newest first, in pages', { timeout: 120_000 }, async () => {
+    const query = fc.record(
+      {
+        event: fc.constantFrom('match', 'gala', 'opera'),
+        kiosk: fc.integer({ min: 1, max: 4 }),
+        clerk: fc.constantFrom(...CLERKS, 'an'),
+        payment: fc.constantFrom(...PAYMENT_KINDS),
+        status: fc.constantFrom('live' as const, 'void' as const, 'cancelled' as const),
+        from: fc.integer({ min: 0, max: 3 * HOUR_MS }),
+        to: fc.integer({ min: 0, max: 6 * HOUR_MS }),
+        text: fc.integer({ min: 1, max: 20 }).map(String),
+      },
+      { requiredKeys: [] },
+    );
+    await fc.assert(
+      fc.asyncProperty(fc.array(deed, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (deeds, asked, limit) => {
+        const tickets = play(deeds);
+        const number = asked.text === undefined ? null : Number(asked.text);
+        const expected = all(tickets)
+          .filter(
+            (sale) =>
+              (asked.kiosk === undefined || sale.kiosk === asked.kiosk) &&
+              (asked.clerk === undefined || sale.clerk === asked.clerk) &&
+              (asked.payment === undefined || sale.payment.kind === asked.payment) &&
+              (asked.status === undefined || sale.status === asked.status) &&
+              (asked.from === undefined || sale.at >= asked.from) &&
+              (asked.to === undefined || sale.at < asked.to) &&
+              sale.items.some(
+                (item) => (asked.event === undefined || item.event === asked.event) && (number === null || item.tickets.includes(number)),
+              ),
+          )
+          .reverse();
+        const found: SaleView[] = [];
+        for (let before: number | undefined; ; ) {
+          const page = await searchSales({ ...asked, limit, ...(before === undefined ? {} : { before }) }, partsOf(tickets));
+          found.push(...page.sales);
+          expect(page.sales.length).toBeLessThanOrEqual(limit);
+          if (page.next === null) break;
+          before = page.next;
+        }
+        expect(found).toEqual(expected);
+      }),
+      { numRuns: 60 },
+    );
+  });
+
+  it('finds the sale with a given id or code', async () => {
+    const tickets = play([{ n: 2, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 5, payment: 'card', end: 'live' }]);
+    const find = async (text: string, rest = {}) =>
+      (await searchSales({ text, limit: 9, ...rest }, partsOf(tickets))).sales.map(({ sale }) => sale);
+    for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
+    // A code with a wrong secret is forged, and must not lead to a sale.
+    for (const text of ['3.1', 'r3', 'code 3.1', 'code 2.1 7', '3', '0', 'x']) expect(await find(text)).toEqual([]);
+    expect(await find('2.1', { kiosk: 2 })).toEqual([]);
+    expect(await find('2.1', { event: 'gala', clerk: 'ann' })).toEqual(['2.1']);
+  });
+
+  it('finds the sale with a given id only if it also matches the other criteria', async () => {
+    const tickets = opened();
+    const shift = { kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
+    apply(tickets, { op: 'shift', requestId: 's1', ...shift, action: { kind: 'open', float: 0 } });
+    const items = [{ event: 'gala', category: 'adult', n: 1 }];
+    apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
+    // The same by ticket number, which is a search through all sales.
+    for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
+      const count = async (rest: object) =>
+        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, partsOf(tickets))).sales.length;
+      for (const [fits, not] of [
+        [{ event: 'gala' }, { event: 'match' }],
+        [{ kiosk: 1 }, { kiosk: 2 }],
+        [{ clerk: 'ann' }, { clerk: 'bob' }],
+        [{ payment: 'card' }, { payment: 'cash' }],
+        [{ status: 'live' }, { status: 'void' }],
+        [{ shift: 1 }, { shift: 2 }],
+        [{ from: 5 }, { from: 6 }],
+        [{ to: 6 }, { to: 5 }],
+      ]) {
+        expect(await count(fits!), `${text} ${JSON.stringify(fits)}`).toBe(1);
+        expect(await count(not!), `${text} ${JSON.stringify(not)}`).toBe(0);
+      }
+    }
+  });
+
+  it('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
+    const SALES = 20_000;
+    const ROWS_PER_TURN = 5_000;
+    /** Enough for a binary search, and to decode the sale that it finds. */
+    const LOOKUP_ROWS = 30;
+    const tickets = opened(1_000_000);
+    for (let slot = 2; slot < 2 + SALES / 100; slot += 1) {
+      const commands = Array.from(
+        { length: 100 },
+        (_, index): Command => ({
+          op: 'buy',
+          requestId: `k1-9f3a77cc01:${slot}-${index}`,
+          kiosk: 1 + (index % 5),
+          clerk: CLERKS[index % 2]!,
+          issued: 0,
+          at: slot * 1_000,
+          items: [{ event: 'match', category: 'adult', n: 2 }],
+        }),
+      );
+      tickets.apply(slot, batch(...commands));
+    }
+    // Decoding a sale reads its row a second time.
+    const read = vi.spyOn(Rows.prototype, 'read');
+    onTestFinished(() => read.mockRestore());
+    for (const [name, query, count, scanned] of [
+      ['the newest page', {}, 50, 100],
+      ['the oldest ticket', { text: '1' }, 1, SALES],
+      ['a ticket that nobody has', { text: '999999' }, 0, SALES],
+      ['a clerk who sold nothing', { clerk: 'çelik' }, 0, SALES],
+      ['an event of which nothing was sold', { event: 'gala' }, 0, SALES],
+      ['a sale', { text: '50.50' }, 1, 0],
+      ['a request', { text: 'k1-9f3a77cc01:70-3' }, 1, 0],
+    ] as const) {
+      let total = 0;
+      let mostPerTurn = 0;
+      const endTurn = () => {
+        total += read.mock.calls.length;
+        mostPerTurn = Math.max(mostPerTurn, read.mock.calls.length);
+        read.mockClear();
+      };
+      let turn = setImmediate(function onTurn() {
+        endTurn();
+        turn = setImmediate(onTurn);
+      });
+      const { sales } = await searchSales({ limit: 50, ...query }, partsOf(tickets)).finally(() => clearImmediate(turn));
+      endTurn();
+      expect(sales, name).toHaveLength(count);
+      expect(total, name).toBeGreaterThan(0);
+      expect(total, name).toBeLessThanOrEqual(scanned + LOOKUP_ROWS);
+      expect(mostPerTurn, name).toBeLessThanOrEqual(ROWS_PER_TURN + LOOKUP_ROWS);
+    }
+  });
+});
+
+describe('reports', () => {
+  it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
+    const tickets = play([{ n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' }]);
+    const totals = totalsOf(() => tickets);
+    const left = async (from: SalesTotals, event?: string) => {
+      const { sales, backSales } = (await from.report({ event })).totals;
+      return sales - backSales;
+    };
+    for (const [event, number, expected] of [
+      ['gala', 1, [1, 1, 1]],
+      ['match', 1, [1, 1, 0]],
+      ['gala', 2, [0, 0, 0]],
+    ] as const) {
+      apply(tickets, {
+        op: 'void',
+        requestId: event + number,
+        kiosk: 1,
+        clerk: 'max',
+        issued: 0,
+        at: 0,
+        sale: '2.1',
+        tickets: [{ event, number }],
+      });
+      for (const from of [totals, totalsOf(() => tickets)])
+        expect([await left(from), await left(from, 'gala'), await left(from, 'match')]).toEqual(expected);
+    }
+  });
+
+  it('have the same sums as a count of every sale, at any time', { timeout: 120_000 }, async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(deed, { maxLength: 12 }), fc.array(deed, { maxLength: 6 }), fc.boolean(), async (first, second, jump) => {
+        let tickets = play(first);
+        const salesTotals = totalsOf(() => tickets);
+        await salesTotals.report({});
+        // Sometimes a snapshot replaces the state.
+        if (jump) tickets = new Tickets(tickets.snapshot());
+        play(second, tickets);
+        const report = await salesTotals.report({});
+        const sales = all(tickets).filter(({ status }) => status !== 'cancelled');
+        const voids = sales.filter(({ status }) => status === 'void');
+        const figures = (sold: readonly SaleView[], back: readonly SaleView[]) => ({
+          sales: sold.length,
+          tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+          cents: sold.reduce((sum, { total }) => sum + total, 0),
+          backSales: back.length,
+          backTickets: back.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+          backCents: back.reduce((sum, { total }) => sum + total, 0),
+        });
+        expect(report.totals).toEqual(figures(sales, voids));
+        for (const kiosk of [1, 2, 3, 9])
+          expect(report.kiosks.find((one) => one.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
+            kiosk,
+            name: `Gate ${kiosk}`,
+            ...figures(
+              sales.filter((sale) => sale.kiosk === kiosk),
+              voids.filter((sale) => sale.undone[0]?.kiosk === kiosk),
+            ),
+          });
+        for (const clerk of [...CLERKS, 'max'])
+          expect(report.clerks.find((one) => one.clerk === clerk)?.cents ?? 0).toBe(
+            figures(
+              sales.filter((sale) => sale.clerk === clerk),
+              [],
+            ).cents,
+          );
+        for (const payment of ['cash', 'card'] as const)
+          expect(report.payments.find((one) => one.payment === payment)).toEqual({
+            payment,
+            ...figures(
+              sales.filter((sale) => sale.payment.kind === payment),
+              voids.filter((sale) => sale.payment.kind === payment),
+            ),
+          });
+        for (const { from, sales: count } of report.hours)
+          expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
+        const tickets2 = report.events.reduce((sum, { tickets: n, categories }) => {
+          expect(categories.reduce((of, category) => of + category.tickets, 0)).toBe(n);
+          return sum + n;
+        }, 0);
+        expect(tickets2).toBe(report.totals.tickets);
+      }),
+      { numRuns: 40 },
+    );
+  });
+
+  it('start again if a snapshot has replaced the state', async () => {
+    const base = { two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 10, payment: 'cash', end: 'live' } as const;
+    let tickets = play([
+      { ...base, n: 3 },
+      { ...base, n: 2, end: 'void' },
+    ]);
+    const salesTotals = totalsOf(() => tickets);
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
+    // The site began a new generation without the sales of this kiosk.
+    tickets = play([{ ...base, n: 1 }]);
+    expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
+  });
+
+  it('show the tickets left, and the names of kiosks and clerks', async () => {
+    const tickets = opened(50);
+    const who = { kiosk: 1, clerk: 'operator', issued: 0, at: 0 };
+    const pin = { salt: 'AAAAAAAAAAAAAAAAAAAAAA==', hash: 'AAAA' } as never;
+    apply(tickets, {
+      op: 'clerk',
+      requestId: 'a',
+      ...who,
+      action: { kind: 'add', target: 'ann', name: 'Ann Bell', permissions: ['clerks', 'sell'], pin },
+    });
+    const sell = (requestId: string, kiosk: number, clerk: string, category: string, n: number) =>
+      apply(tickets, { op: 'buy', requestId, ...who, kiosk, clerk, items: [{ event: 'match', category, n }] });
+    sell('b', 2, 'ann', 'adult', 3);
+    sell('c', 1, 'zoe', 'child', 2);
+    const report = await totalsOf(() => tickets).report({});
+    expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
+      ['match', 50, 45, 5],
+      ['gala', 50, 50, 0],
+    ]);
+    expect(report.events[0]!.categories.map(({ category, name, tickets: sold, cents }) => [category, name, sold, cents])).toEqual([
+      ['adult', 'Adult', 3, 3_600],
+      ['child', 'Child', 2, 1_000],
+    ]);
+    expect(report.kiosks.map(({ kiosk, name }) => [kiosk, name])).toEqual([
+      [1, 'Gate 1'],
+      [2, 'Gate 2'],
+    ]);
+    expect(report.clerks.map(({ clerk, name }) => [clerk, name])).toEqual([
+      ['ann', 'Ann Bell'],
+      ['zoe', 'zoe'],
+    ]);
+    expect(report.applied).toBe(tickets.applied);
+  });
+
+  it('can be limited to some hours and to one event', async () => {
+    const base = { n: 1, two: false, category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
+    const tickets = play([
+      { ...base, event: 'match', at: 10 },
+      { ...base, event: 'gala', at: HOUR_MS + 10 },
+      { ...base, event: 'match', at: 2 * HOUR_MS },
+    ]);
+    const salesTotals = totalsOf(() => tickets);
+    expect((await salesTotals.report({ from: HOUR_MS })).totals.sales).toBe(2);
+    expect((await salesTotals.report({ to: HOUR_MS })).totals.sales).toBe(1);
+    const gala = await salesTotals.report({ event: 'gala' });
+    expect(gala.totals.sales).toBe(1);
+    expect(gala.events.map((one) => one.event)).toEqual(['gala']);
+    expect((await salesTotals.report({ event: 'opera' })).events).toEqual([]);
+  });
+
+  it("use the hours of the site's time zone", () => {
+    const at = Date.UTC(2026, 10, 28, 19, 50);
+    expect(new Hours(() => 'America/Los_Angeles').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19));
+    expect(new Hours(() => 'Asia/Kolkata').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
+    expect(new Hours(() => 'Asia/Kathmandu').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
+  });
+
+  it('count the repeated hour at the end of summer time separately', async () => {
+    const hours = new Hours(() => 'America/Los_Angeles');
+    const at = (utc: string) => hours.startOf(Date.parse(utc));
+    expect(at('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
+    expect(at('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
+    const base = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
+    const sold = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ ...base, at: Date.parse(utc) }));
+    const tickets = play(sold);
+    const salesTotals = totalsOf(() => tickets, 'America/Los_Angeles');
+    const report = await salesTotals.report({});
+    expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(sold.map((sale) => [sale.at - HOUR_MS / 2, 1]));
+    // That day has 25 hours and all three sales.
+    const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
+    expect((await salesTotals.report(day)).totals.sales).toBe(3);
+    // In a time zone with a half-hour offset, hours begin between two hours of UTC.
+    const kolkata = totalsOf(() => tickets, 'Asia/Kolkata');
+    const midnight = Date.parse('2026-11-01T00:00:00+05:30');
+    expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
+      sold.map(() => HOUR_MS / 2),
+    );
+  });
+
+  it('contain the shift, and who voided a sale, who approved it, and why', async () => {
+    const tickets = opened();
+    const ann = { kiosk: 1, clerk: 'ann', issued: 0 };
+    const items = [{ event: 'match', category: 'adult', n: 2 }];
+    apply(tickets, { op: 'shift', requestId: 's1', ...ann, at: 1_000, action: { kind: 'open', float: 10_000 } });
+    apply(tickets, { op: 'buy', requestId: 'r3', ...ann, at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
+    apply(tickets, { op: 'buy', requestId: 'r4', ...ann, at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
+    apply(tickets, { op: 'void', requestId: 'v5', ...ann, at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
+    apply(tickets, { op: 'shift', requestId: 's6', ...ann, at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
+    apply(tickets, { op: 'shift', requestId: 's7', ...ann, at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
+    apply(tickets, { op: 'cancel', requestId: 'c8', ...ann, at: 7_000, target: 'r3' });
+    const parts = exportParts(tickets);
+    expect((await exportCsv({ what: 'shifts' }, 'en', parts)).text.split('\r\n')[1]).toBe(
+      '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
+    );
+    expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).text.split('\r\n')[1]).toBe(
+      `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain"""`,
+    );
+  });
+
+  it('contain all sales that match the search, however many pages these are', async () => {
+    const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
+    const parts = exportParts(play(Array.from({ length: 450 }, (_, at) => ({ ...base, at }))));
+    expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).rows).toBe(450);
+    expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', parts)).rows).toBe(10);
+  });
+
+  it('contain each offline sale that matches the search once, before the sales of the log', async () => {
+    const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
+    const tickets = play(Array.from({ length: 250 }, (_, at) => ({ ...base, at })));
+    const reports = new Reports({
+      ...partsOf(tickets),
+      unreported: () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true }],
+      history: { range: async () => [] },
+      salesTotals: totalsOf(() => tickets),
+      site: 'ucsb',
+      locality: () => tickets.locality!,
+    });
+    const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
+    expect(rows).toBe(251);
+    expect(text.split('\r\n')[1]).toContain('offline');
+    expect((await reports.exportCsv({ what: 'sales', query: { to: 999 } }, 'en')).text).not.toContain('offline');
+  });
+
+  it('are CSV tables', async () => {
+    const base = { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card' } as const;
+    const tickets = play([
+      { ...base, end: 'live' },
+      { ...base, end: 'void' },
+    ]);
+    const parts = exportParts(tickets);
+    const sales = await exportCsv({ what: 'sales', query: {} }, 'en', parts);
+    expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
+    const lines = sales.text.split('\r\n');
+    expect(lines[1]).toBe(
+      '\t3.1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,',
+    );
+    expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,');
+    const report = await exportCsv({ what: 'report', query: {} }, 'en', parts);
+    expect(report.text.split('\r\n').slice(1)).toEqual([
+      'total,,,2,6,58.00,1,3,29.00',
+      'event,match,Event match,2,2,10.00,1,1,5.00',
+      'category,match/adult,Adult,0,0,0.00,0,0,0.00',
+      'category,match/child,Child,2,2,10.00,1,1,5.00',
+      'event,gala,Event gala,2,4,48.00,1,2,24.00',
+      'category,gala/adult,Adult,2,4,48.00,1,2,24.00',
+      'category,gala/child,Child,0,0,0.00,0,0,0.00',
+      'hour,1970-01-01 00:00:00,,2,6,58.00,0,0,0.00',
+      'hour,1970-01-01 01:00:00,,0,0,0.00,1,3,29.00',
+      'kiosk,1,Gate 1,2,6,58.00,0,0,0.00',
+      'kiosk,9,Gate 9,0,0,0.00,1,3,29.00',
+      'clerk,ann,ann,2,6,58.00,0,0,0.00',
+      'clerk,max,max,0,0,0.00,1,3,29.00',
+      'payment,cash,cash,0,0,0.00,0,0,0.00',
+      'payment,card,card,2,6,58.00,1,3,29.00',
+      'payment,free,free,0,0,0.00,0,0,0.00',
+      'payment,split,cash and card,0,0,0.00,0,0,0.00',
+      '',
+    ]);
+    expect(await exportCsv({ what: 'shifts' }, 'en', parts)).toMatchObject({ rows: 0 });
+    // For a German spreadsheet.
+    const german = (await exportCsv({ what: 'sales', query: {} }, 'de', parts)).text.split('\r\n');
+    expect(german[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund$/);
+    expect(german[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
+    const table = (await exportCsv({ what: 'report', query: {} }, 'de', parts)).text;
+    expect(table).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
+    expect(table).toMatch(/\r\nZahlungsart;card;Karte;/);
+    expect((await exportCsv({ what: 'shifts' }, 'de', parts)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
+  });
+});

@@ -1,0 +1,77 @@
+import type { PrintLanguage } from '../../shared/api/printing';
+import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { Slot } from '../../shared/ballot';
+import type { CodeCheck } from '../../shared/domain/codes';
+import type { ShiftView } from '../../shared/domain/shifts';
+import type { Locality } from '../../shared/domain/site';
+import type { History } from '../history/history';
+import type { Tickets } from '../tickets';
+import { exportCsv } from './exports';
+import type { SalesTotals } from './salesTotals';
+import { type SearchParts, searchSales } from './search';
+
+/** Most membership changes on the screen; a site has a handful per season. */
+const CHANGES_MAX = 100;
+
+export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
+  readonly tickets: () => Tickets;
+  readonly history: Pick<History, 'range'>;
+  readonly salesTotals: SalesTotals;
+  readonly readCode: (text: string) => CodeCheck;
+  readonly site: string;
+  readonly locality: () => Locality;
+}
+
+/** Looks up sales, reports, shifts and membership changes. The window's route table says who may see them. */
+export class Reports {
+  constructor(private readonly parts: ReportsParts) {}
+
+  async search(query: SearchQuery): Promise<SearchPage> {
+    return searchSales(query, this.parts);
+  }
+
+  async report(query: ReportQuery): Promise<SalesReport> {
+    return this.parts.salesTotals.report(query);
+  }
+
+  /** The column names are in this language. */
+  async exportCsv(query: ExportQuery, language: PrintLanguage): Promise<CsvFile> {
+    return exportCsv(query, language, {
+      site: this.parts.site,
+      locality: this.parts.locality(),
+      search: (what) => this.search(what),
+      report: (what) => this.parts.salesTotals.report(what),
+      shifts: (before, limit) => this.parts.tickets().shifts.list(before, limit),
+    });
+  }
+
+  /** Open and closed shifts below number `before`, newest first. */
+  shifts(before: number | null, limit: number): readonly ShiftView[] {
+    return this.parts.tickets().shifts.list(before, limit);
+  }
+
+  /** Newest first, with details from the log as far as it is available. */
+  async membershipChanges(): Promise<readonly MembershipChange[]> {
+    const entries = [...this.parts.tickets().memberships].reverse().slice(0, CHANGES_MAX);
+    return Promise.all(
+      entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
+        const command = await this.commandAt(slot);
+        return {
+          slot,
+          kind,
+          change: command?.change ?? null,
+          members: members.map(({ kiosk }) => kiosk),
+          generation,
+          clerk: command?.clerk ?? null,
+          kiosk: command?.kiosk ?? null,
+          at: command?.at ?? null,
+        };
+      }),
+    );
+  }
+
+  private async commandAt(slot: Slot) {
+    const [entry] = await this.parts.history.range(slot, slot);
+    return entry?.slot === slot ? entry.commands[0] : undefined;
+  }
+}

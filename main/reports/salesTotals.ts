@@ -1,0 +1,243 @@
+import { setImmediate } from 'node:timers/promises';
+import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports';
+import type { KioskId } from '../../shared/ballot';
+import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import type { SaleFacts, Tickets } from '../tickets';
+import type { Hours } from './hours';
+
+/** Rows or cells per turn of the event loop: a few milliseconds at first, one once the code is optimized. */
+const SLICE = 500;
+
+/** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
+interface Cell {
+  readonly hour: number;
+  readonly event: number;
+  readonly category: number;
+  readonly kiosk: KioskId;
+  readonly clerk: string;
+  readonly payment: PaymentKind;
+  readonly figures: Readonly<Record<Scope, Mutable>>;
+}
+
+/** A sale of several lines counts once for the site, once for each of its events, and once for each of its categories. */
+const SCOPES = ['site', 'event', 'category'] as const;
+type Scope = (typeof SCOPES)[number];
+
+type Line = SaleFacts['lines'][number];
+
+type Mutable = { -readonly [K in keyof Figures]: Figures[K] };
+
+export interface TotalsParts {
+  readonly tickets: () => Tickets;
+  readonly hours: Hours;
+  /** The name of a kiosk. */
+  readonly kioskName: (kiosk: KioskId) => string;
+}
+
+/**
+ * Figures of sales and refunds by hour, event, kiosk, clerk and payment. They are computed at the first report, and then updated
+ * with new sales, so that the start of a kiosk does not wait for them.
+ */
+export class SalesTotals {
+  private cells = new Map<string, Cell>();
+  private counted: Tickets | null = null;
+  private sale = 0;
+  private undone = 0;
+  private corrections = 0;
+  private running: Promise<void> = Promise.resolve();
+
+  constructor(private readonly parts: TotalsParts) {}
+
+  /** Reports on the whole hours that begin within the requested time. */
+  report(query: ReportQuery): Promise<SalesReport> {
+    const report = this.running.then(async () => {
+      await this.catchUp();
+      return this.addUp(query);
+    });
+    this.running = report.then(
+      () => undefined,
+      () => undefined,
+    );
+    return report;
+  }
+
+  private async catchUp(): Promise<void> {
+    for (let left = SLICE; ; left -= 1) {
+      const tickets = this.parts.tickets();
+      if (tickets !== this.counted || tickets.sales.corrections !== this.corrections) this.restart(tickets);
+      if (this.sale < tickets.sales.count) this.count(tickets);
+      else if (this.undone < tickets.undone.count) this.countBack(tickets);
+      else return;
+      if (left > 0) continue;
+      left = SLICE;
+      await setImmediate();
+    }
+  }
+
+  /** The application was replaced by a snapshot, so row numbers have changed; or a payment was corrected. */
+  private restart(tickets: Tickets): void {
+    this.cells = new Map();
+    this.counted = tickets;
+    this.corrections = tickets.sales.corrections;
+    this.sale = tickets.sales.first;
+    this.undone = 0;
+  }
+
+  private count(tickets: Tickets): void {
+    const facts = tickets.sales.facts(this.sale);
+    this.sale += 1;
+    if (facts !== null) this.add(facts, facts, 1);
+  }
+
+  private countBack(tickets: Tickets): void {
+    const undone = tickets.undone.read(this.undone);
+    this.undone += 1;
+    const facts = tickets.sales.facts(undone.sale);
+    if (facts === null) return;
+    // Cancelled before anybody had a ticket: as if it had never been sold.
+    if (undone.status === 'cancelled') this.add(facts, facts, -1);
+    else {
+      const refunds = tickets.undone.ofSale(undone.sale);
+      const soFar = refunds.slice(0, refunds.findIndex(({ places }) => places[0] === undone.places[0]) + 1).flatMap(({ places }) => places);
+      const refunded = partOf(facts.lines, (place) => undone.places.includes(place));
+      this.add(
+        { ...facts, lines: refunded },
+        undone,
+        'back',
+        partOf(facts.lines, (place) => !soFar.includes(place)),
+      );
+    }
+  }
+
+  /**
+   * @param where time, kiosk and clerk of the sale or the refund
+   * @param left the tickets that the customer keeps after a refund
+   */
+  private add(
+    { payment, lines }: SaleFacts,
+    where: Pick<SaleFacts, 'at' | 'kiosk' | 'clerk'>,
+    side: 1 | -1 | 'back',
+    left: readonly Line[] = [],
+  ): void {
+    const hour = this.parts.hours.startOf(where.at);
+    for (const line of lines) {
+      const { event, category, tickets, cents } = line;
+      const cell = this.cell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
+      for (const scope of SCOPES) {
+        const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
+        const sales = lines.find(inScope) === line && !left.some(inScope) ? 1 : 0;
+        const figures = cell.figures[scope];
+        if (side === 'back') {
+          figures.backSales += sales;
+          figures.backTickets += tickets;
+          figures.backCents += cents;
+        } else {
+          figures.sales += side * sales;
+          figures.tickets += side * tickets;
+          figures.cents += side * cents;
+        }
+      }
+    }
+  }
+
+  private cell(of: Omit<Cell, 'figures'>): Cell {
+    const key = `${of.hour} ${of.event} ${of.category} ${of.kiosk} ${of.payment} ${of.clerk}`;
+    const known = this.cells.get(key);
+    if (known !== undefined) return known;
+    const cell = { ...of, figures: { site: nothing(), event: nothing(), category: nothing() } };
+    this.cells.set(key, cell);
+    return cell;
+  }
+
+  private async addUp({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
+    const tickets = this.parts.tickets();
+    const applied = tickets.applied;
+    const only = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
+    const totals = nothing();
+    const [events, categories] = [new Groups<number>(), new Groups<string>()];
+    const [hours, kiosks, clerks, payments] = [
+      new Groups<number>(),
+      new Groups<KioskId>(),
+      new Groups<string>(),
+      new Groups<PaymentKind>(),
+    ];
+    let left = SLICE;
+    for (const cell of [...this.cells.values()]) {
+      if (cell.hour < from || cell.hour >= to || (only !== undefined && cell.event !== only)) continue;
+      for (const group of [totals, hours.of(cell.hour), kiosks.of(cell.kiosk), clerks.of(cell.clerk), payments.of(cell.payment)])
+        include(group, only === undefined ? cell.figures.site : cell.figures.event);
+      include(events.of(cell.event), cell.figures.event);
+      include(categories.of(`${cell.event} ${cell.category}`), cell.figures.category);
+      left -= 1;
+      if (left > 0) continue;
+      left = SLICE;
+      await setImmediate();
+    }
+    const states = tickets.events();
+    return {
+      applied,
+      totals,
+      events: states.flatMap(({ id, name, capacity, remaining }, index) => {
+        if (only !== undefined && index !== only) return [];
+        const known = tickets.event(index).categories.map((category, place) => ({
+          category: category.id,
+          name: category.name,
+          ...(categories.get(`${index} ${place}`) ?? nothing()),
+        }));
+        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? nothing()), categories: known }];
+      }),
+      hours: hours.list((a, b) => a - b).map(([start, figures]) => ({ from: start, ...figures })),
+      kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.parts.kioskName(kiosk), ...figures })),
+      clerks: clerks
+        .list((a, b) => (a < b ? -1 : 1))
+        .map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
+      payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? nothing()) })),
+    };
+  }
+}
+
+/** Only these tickets, by their indexes in the sale. */
+function partOf(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
+  let first = 0;
+  const parts = lines.map((line) => {
+    const start = first;
+    first += line.tickets;
+    const tickets = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isWanted).length;
+    return { ...line, tickets, cents: (line.cents / line.tickets) * tickets };
+  });
+  return parts.filter(({ tickets }) => tickets > 0);
+}
+
+class Groups<K> {
+  private readonly byKey = new Map<K, Mutable>();
+
+  of(key: K): Mutable {
+    const known = this.byKey.get(key);
+    if (known !== undefined) return known;
+    const figures = nothing();
+    this.byKey.set(key, figures);
+    return figures;
+  }
+
+  get(key: K): Figures | undefined {
+    return this.byKey.get(key);
+  }
+
+  /** Groups with any sales. */
+  list(order: (a: K, b: K) => number): [K, Figures][] {
+    return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => order(a, b));
+  }
+}
+
+function nothing(): Mutable {
+  return { sales: 0, tickets: 0, cents: 0, backSales: 0, backTickets: 0, backCents: 0 };
+}
+
+function include(sum: Mutable, { sales, tickets, cents, backSales, backTickets, backCents }: Figures): void {
+  sum.sales += sales;
+  sum.tickets += tickets;
+  sum.cents += cents;
+  sum.backSales += backSales;
+  sum.backTickets += backTickets;
+  sum.backCents += backCents;
+}

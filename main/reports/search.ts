@@ -1,0 +1,78 @@
+import { setImmediate } from 'node:timers/promises';
+import type { SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { SaleView } from '../../shared/api/service';
+import { saleIdSchema } from '../../shared/commands/fields';
+import type { CodeCheck } from '../../shared/domain/codes';
+import { SaleMatcher, type Tickets } from '../tickets';
+
+/** Rows per turn of the event loop: a millisecond or two. */
+const SLICE_ROWS = 5_000;
+const NUMBER = /^\d{1,7}$/;
+
+export interface SearchParts {
+  readonly tickets: () => Tickets;
+  /** The sales that only this kiosk's ledger has, oldest first; by default none. They come before the first page. */
+  readonly unreported?: () => readonly SaleView[];
+  readonly readCode: (text: string) => CodeCheck;
+}
+
+/** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
+export async function searchSales(query: SearchQuery, { tickets: current, readCode, unreported }: SearchParts): Promise<SearchPage> {
+  const begun = performance.now();
+  const tickets = current();
+  const own = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
+    (sale) => fits(sale, query) && isMeant(sale, query.text ?? '', readCode),
+  );
+  const done = (sales: readonly SaleView[], next: number | null): SearchPage => ({
+    sales: [...own.toReversed(), ...sales],
+    next,
+    tookMs: performance.now() - begun,
+  });
+  const { text = '', event, before, until = 0, limit, ...rest } = query;
+  const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
+  if (event !== undefined && eventIndex === undefined) return done([], null);
+  if (text !== '' && !NUMBER.test(text)) {
+    const sale = named(text, tickets, readCode);
+    return done(sale !== null && fits(sale, query) ? [sale] : [], null);
+  }
+  const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
+  const found: SaleView[] = [];
+  let next: number | null = before ?? tickets.sales.count;
+  while (next !== null && next > until && found.length < limit) {
+    const page = tickets.sales.search(matcher, next, limit - found.length, Math.min(SLICE_ROWS, next - until));
+    found.push(...page.sales.map((sale) => tickets.view(sale)));
+    next = page.next;
+    if (next !== null && found.length < limit) await setImmediate();
+  }
+  return done(found, next || null);
+}
+
+/** The sale with this id, request id or ticket code. */
+function named(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
+  if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
+  const ofRequest = tickets.saleOf(text);
+  if (ofRequest !== null) return ofRequest;
+  const code = readCode(text);
+  return code.ok && code.secret === tickets.secretOf(code.sale) ? tickets.sale(code.sale) : null;
+}
+
+/** Whether the text of a search fits a sale that is in no table. */
+function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchParts['readCode']): boolean {
+  if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
+  if (['', sale, requestId].includes(text)) return true;
+  const code = readCode(text);
+  return code.ok && code.sale === sale;
+}
+
+function fits(sale: SaleView, { event, from, to, kiosk, clerk, payment, status, shift }: SearchQuery): boolean {
+  return (
+    (event === undefined || sale.items.some((item) => item.event === event)) &&
+    (from === undefined || sale.at >= from) &&
+    (to === undefined || sale.at < to) &&
+    (kiosk === undefined || sale.kiosk === kiosk) &&
+    (clerk === undefined || sale.clerk === clerk) &&
+    (payment === undefined || sale.payment.kind === payment) &&
+    (status === undefined || sale.status === status) &&
+    (shift === undefined || sale.shift === shift)
+  );
+}

@@ -1,0 +1,167 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { DELAYED_MS } from '../../shared/api/actions';
+import type { Answer, Reason } from '../../shared/api/responses';
+import type { Command } from '../../shared/log/values';
+import { Actions, RETRY_MS, type Resubmit } from './actions';
+
+const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
+const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
+const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
+const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
+const DONE = { ok: true } as Answer;
+const everybody = () => true;
+const refusal = (reason: Reason): Answer => ({ ok: false, op: 'shift', reason, message: '' });
+
+let file: string;
+beforeEach(() => {
+  file = path.join(mkdtempSync(path.join(os.tmpdir(), 'qk-actions-')), 'actions.json');
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+  rmSync(path.dirname(file), { recursive: true, force: true, maxRetries: 5 });
+});
+
+const saved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
+
+/** The outbox of a new process. Its retries get these responses, one after the other. */
+function start(...retries: Answer[]) {
+  const resubmit = vi.fn<Resubmit>(async () => retries.shift()!);
+  const actions = new Actions(file, resubmit, () => undefined);
+  actions.restore();
+  const run = (command: Command, send: () => Answer | Promise<Answer>) =>
+    actions.run(command.requestId, command, async () => (await actions.save(command)) ?? send());
+  /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
+  const inFlight = (command: Command) =>
+    new Promise<(response: Answer) => Promise<Answer>>((sent) => {
+      const outcome = run(
+        command,
+        () =>
+          new Promise((respond) =>
+            sent((response) => {
+              respond(response);
+              return outcome;
+            }),
+          ),
+      );
+    });
+  return { actions, resubmit, run, inFlight };
+}
+
+it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
+  const { actions, inFlight } = start();
+  const respond = await inFlight(PAY_OUT);
+  expect(saved()).toEqual([PAY_OUT]);
+  actions.acknowledge('a', everybody);
+  await respond(DONE);
+  actions.acknowledge('a', (clerk) => clerk === 'bob');
+  expect(actions.view(everybody).actions).toEqual([]);
+  vi.advanceTimersByTime(DELAYED_MS);
+  expect(actions.view(everybody).actions).toMatchObject([{ command: { requestId: 'a' }, response: DONE }]);
+  expect(actions.view(() => false).actions).toEqual([]);
+  actions.acknowledge('a', everybody);
+  expect(actions.view(everybody).actions).toEqual([]);
+  await expect.poll(saved).toEqual([]);
+});
+
+it.each([DONE, refusal('no_shift')])('after a timeout, retries the same command until the log responds with %j', async (last) => {
+  const { resubmit, inFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), last);
+  const outcome = (await inFlight(PAY_OUT))(refusal('timeout'));
+  await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
+  expect(resubmit).toHaveBeenCalledTimes(1);
+  await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
+  expect(await outcome).toBe(last);
+  expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
+});
+
+it('continues after a restart, even if the outcome was known but not seen', async () => {
+  await start().run(PAY_OUT, () => DONE);
+  const { actions, resubmit } = start(DONE);
+  await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: DONE }]);
+  expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, true, expect.anything());
+});
+
+it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
+  await start().run(PAY_OUT, () => DONE);
+  const { actions } = start(refusal('expired'));
+  await expect.poll(() => actions.view(everybody).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
+});
+
+it('says that nothing was done only when no restart can send the command', async () => {
+  const { run, inFlight } = start(DONE);
+  expect(await run(PAY_OUT, () => refusal('no_majority'))).toMatchObject({ reason: 'no_majority' });
+  expect(saved()).toEqual([]);
+  const respond = await inFlight(BUY);
+  rmSync(file);
+  mkdirSync(file);
+  expect(await respond(refusal('no_majority'))).toBe(DONE);
+});
+
+it('warns if it cannot read what an earlier process has saved', () => {
+  expect(start().actions.warning).toBeNull();
+  writeFileSync(file, '[{');
+  expect(start().actions.warning).toMatchObject({ code: 'actions_lost' });
+});
+
+it('sends nothing that it cannot save', async () => {
+  mkdirSync(file);
+  const send = vi.fn();
+  expect(await start().run(PAY_OUT, send)).toMatchObject({ reason: 'faulty', said: { code: 'action_unsaved' } });
+  expect(send).not.toHaveBeenCalled();
+});
+
+it('gives a repeated id the first outcome, and refuses an open action under a new id', async () => {
+  const { run, inFlight } = start();
+  const respond = await inFlight(PAY_OUT);
+  const send = vi.fn();
+  const repeated = run(PAY_OUT, send);
+  expect(await run({ ...PAY_OUT, clerk: 'bob' }, send)).toMatchObject({ reason: 'id_reused' });
+  expect(await run({ ...PAY_OUT, requestId: 'again' }, send)).toMatchObject({ said: { code: 'still_checking' } });
+  await respond(DONE);
+  expect(await repeated).toBe(DONE);
+  expect(send).not.toHaveBeenCalled();
+  await inFlight(BUY);
+  expect(await run({ ...BUY, requestId: 'next-customer' }, () => DONE)).toBe(DONE);
+});
+
+it.each([
+  [DONE, refusal('cancelled')],
+  [refusal('printed'), DONE],
+])('a sale that succeeds while it is being cancelled waits for the cancellation (S22): %j', async (cancellation, expected) => {
+  const { actions, inFlight } = start(refusal('cancelled'));
+  const [sell, cancel] = [await inFlight(BUY), await inFlight(CANCEL)];
+  const outcome = sell(DONE);
+  await vi.advanceTimersByTimeAsync(DELAYED_MS);
+  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: true, response: null }]);
+  await cancel(cancellation);
+  expect(await outcome).toEqual(expected);
+  await expect.poll(saved).toEqual([BUY]);
+});
+
+it('shows a cancellation only once it is on disk', async () => {
+  const { actions, inFlight } = start();
+  await inFlight(BUY);
+  vi.advanceTimersByTime(DELAYED_MS);
+  const sent = inFlight(CANCEL);
+  await Promise.resolve();
+  expect(actions.openCommand('c')).toBe(CANCEL);
+  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: false }]);
+  await sent;
+  expect(actions.view(everybody).actions).toMatchObject([{ cancelling: true }]);
+});
+
+it('refuses a request that throws before it is saved, and frees its id', async () => {
+  const { actions, run } = start();
+  expect(await actions.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
+  expect(await run(PAY_OUT, () => DONE)).toBe(DONE);
+});
+
+it('retries a saved command whose attempts throw, because it may have been sent', async () => {
+  vi.useRealTimers();
+  const { run, resubmit } = start(DONE);
+  resubmit.mockRejectedValueOnce(new Error('bug'));
+  expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(DONE);
+});

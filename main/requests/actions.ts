@@ -1,0 +1,227 @@
+import { EventEmitter } from 'node:events';
+import { readFileSync } from 'node:fs';
+import type { ActionsView } from '../../shared/api/actions';
+import { DELAYED_MS } from '../../shared/api/actions';
+import type { Answer, ProgressAnswer, Reason, Refusal } from '../../shared/api/responses';
+import type { RequestId } from '../../shared/commands/fields';
+import { type Said, said, saidOf, say, wordsOf } from '../../shared/i18n/messages';
+import { type Command, commandSchema } from '../../shared/log/values';
+import { commandView } from '../history/logEntryView';
+import { writeDurably } from '../storage/files';
+import { contentsOf } from '../tickets';
+import { refusing } from './handlers/responses';
+
+/** The shortest time from one attempt to the next. */
+export const RETRY_MS = 500;
+
+/** These refusals come from this kiosk, not from the log. They say nothing about earlier attempts. */
+const LOCAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
+
+type OnProgress = (progress: ProgressAnswer) => void;
+
+/** Submits a saved command again. `restored` means that an earlier process saved it. */
+export type Resubmit = (command: Command, restored: boolean, onProgress: OnProgress) => Promise<Answer>;
+
+interface Action {
+  readonly clerk: string;
+  readonly op: string;
+  /** Null until the request has passed its checks. */
+  command: Command | null;
+  /** The command belongs in the file: it has taken effect, or still may. */
+  durable: boolean;
+  /** The first write of the command has not succeeded yet. */
+  unsaved?: boolean;
+  delayed: boolean;
+  progress: ProgressAnswer | null;
+  response: Answer | null;
+  readonly outcome: Promise<Answer>;
+}
+
+/**
+ * The outbox for every change that a clerk makes in the window. A command is saved before it is sent, is retried with the same request
+ * id until its outcome is final, and is kept until the clerk has seen that outcome. So each action takes effect at most once and the
+ * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
+ */
+export class Actions extends EventEmitter<{ change: [] }> {
+  /** Set if the actions of an earlier process were lost. */
+  warning: Said | null = null;
+  private readonly byId = new Map<RequestId, Action>();
+  private version = 0;
+  private writing: Promise<unknown> = Promise.resolve();
+  /** A write that has not begun. All changes until then share it. */
+  private nextWrite: Promise<string | null> | null = null;
+
+  constructor(
+    private readonly file: string,
+    private readonly resubmit: Resubmit,
+    private readonly log: (line: string) => void,
+  ) {
+    super();
+  }
+
+  /** Continues the actions that an earlier process has left. Call it once, before `run`. */
+  restore(): void {
+    for (const command of this.read()) Object.assign(this.add(command.requestId, command, null), { command, durable: true, delayed: true });
+  }
+
+  /**
+   * Runs a request and resolves with its final response, however long that takes. A repeated id gets the response of the first request.
+   * @param attempt makes the first attempt. It must call `save` before it sends a command.
+   */
+  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, attempt: (onProgress: OnProgress) => Promise<Answer>): Promise<Answer> {
+    const action = this.byId.get(id) ?? this.add(id, request, attempt);
+    if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
+    return refusing(request.op, id)('id_reused', say('id_reused', id));
+  }
+
+  /**
+   * Makes the command of a running action durable. Does nothing for other commands, such as those of the command-line client.
+   * @returns a refusal if the command must not be sent
+   */
+  async save(command: Command): Promise<Refusal | null> {
+    const action = this.byId.get(command.requestId);
+    if (action?.command !== null) return null;
+    const refuse = refusing(action.op, command.requestId);
+    if (this.repeatsOpenAction(command)) return refuse('no_majority', say('still_checking'));
+    Object.assign(action, { command, durable: true, unsaved: true });
+    setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
+    const failure = await this.write();
+    if (failure !== null) action.durable = false;
+    else action.unsaved = false;
+    if (command.op === 'cancel') this.notify();
+    return failure === null ? null : refuse('faulty', say('action_unsaved', failure));
+  }
+
+  /** Returns the command of an action whose outcome is still unknown, or null. */
+  openCommand(id: RequestId): Command | null {
+    const action = this.byId.get(id);
+    return action?.response === null ? action.command : null;
+  }
+
+  /** Forgets an action whose outcome a clerk has seen. `isVisible` says whose actions that clerk may see. */
+  acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): void {
+    const action = this.byId.get(id);
+    if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
+  }
+
+  /** Returns the delayed actions of the clerks for whom `isVisible` is true. */
+  view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
+    const actions = [...this.byId].flatMap(([id, { command, clerk, delayed, response, progress }]) => {
+      // A cancellation appears as the state of its target.
+      if (command === null || command.op === 'cancel' || !delayed || !isVisible(clerk, command.op)) return [];
+      const cancellation = this.findCancellation(id);
+      return [{ command: commandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.unsaved }];
+    });
+    return { version: this.version, actions };
+  }
+
+  /** Registers an action and starts it. @param attempt null for an action of an earlier process */
+  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
+    const outcome = Promise.resolve().then(async () => {
+      const onProgress = (progress: ProgressAnswer) => this.update(action, { progress, delayed: true });
+      const first = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
+      const response = await this.complete(action, first, onProgress);
+      if (action.command === null || op === 'cancel') this.forget(id, action);
+      else this.update(action, { response });
+      return response;
+    });
+    const action: Action = { clerk, op, command: null, durable: false, delayed: false, progress: null, response: null, outcome };
+    this.byId.set(id, action);
+    return action;
+  }
+
+  /** Returns the final response. @param first the response to the first attempt; null if an earlier process made that attempt */
+  private async complete(action: Action, first: Answer | null, onProgress: OnProgress): Promise<Answer> {
+    if (first !== null && !action.durable) return first;
+    if (first?.ok === false && first.reason !== 'timeout' && !isFinal(first)) {
+      // The command never left this kiosk. That is final only once no restart can send it.
+      action.durable = false;
+      if ((await this.write()) === null) return first;
+      action.durable = true;
+    }
+    const command = action.command!;
+    for (let response = first; ; ) {
+      const cancellation = this.findCancellation(command.requestId);
+      // A cancellation also undoes a sale that has just succeeded, so an earlier response is out of date.
+      if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
+      if (response !== null && isFinal(response)) return response;
+      const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
+      response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, first === null, onProgress));
+      // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
+      if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...say('outcome_forgotten') };
+      if (!isFinal(response)) await pause;
+    }
+  }
+
+  /** Makes one attempt, and never throws. A saved command may have been sent before an error, so that counts as a timeout. */
+  private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Answer>): Promise<Answer> {
+    try {
+      return await attempt();
+    } catch (error) {
+      this.log(`${action.op} ${id} failed: ${String(error)}`);
+      return refusing(action.op, id)(action.durable ? 'timeout' : 'faulty', wordsOf(saidOf(error)));
+    }
+  }
+
+  /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
+  private repeatsOpenAction(command: Command): boolean {
+    // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
+    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : contentsOf(of).toLowerCase());
+    const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
+    return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
+  }
+
+  private findCancellation(id: RequestId): Action | undefined {
+    return [...this.byId.values()].find(({ command }) => command?.op === 'cancel' && command.target === id);
+  }
+
+  private update(action: Action, change: Partial<Action>): void {
+    Object.assign(action, change);
+    if (action.delayed) this.notify();
+  }
+
+  private forget(id: RequestId, action: Action): void {
+    this.byId.delete(id);
+    if (action.durable) void this.write();
+    if (action.delayed || action.op === 'cancel') this.notify();
+  }
+
+  private notify(): void {
+    this.version += 1;
+    this.emit('change');
+  }
+
+  private read(): readonly Command[] {
+    try {
+      return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+      this.warning = said('actions_lost');
+      this.log(`${this.file} can't be read: ${(error as Error).message}`);
+      return [];
+    }
+  }
+
+  /** Replaces the file after all earlier writes. Resolves with the system's error code, or with null on success. */
+  private write(): Promise<string | null> {
+    const commands = () => [...this.byId.values()].filter(({ durable }) => durable).map(({ command }) => command);
+    this.nextWrite ??= this.writing
+      .then(() => {
+        this.nextWrite = null;
+        return writeDurably(this.file, JSON.stringify(commands()));
+      })
+      .then(
+        () => null,
+        (error: NodeJS.ErrnoException) => {
+          this.log(`${this.file} can't be written: ${error.message}`);
+          return error.code ?? error.name;
+        },
+      );
+    this.writing = this.nextWrite;
+    return this.nextWrite;
+  }
+}
+
+function isFinal(response: Answer): boolean {
+  return response.ok || !LOCAL_REASONS.has(response.reason);
+}

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { answerText } from '../../../shared/commands/output';
+import type { Command } from '../../../shared/log/values';
+import { Tickets } from '../../tickets';
+import { batch, buy, event, founding } from '../../tickets/fixtures';
+import type { KioskParts } from './deps';
+import { refunds } from './refunds';
+
+it('lists what is left to refund of cancelled events, with totals', async () => {
+  const tickets = new Tickets();
+  tickets.apply(1, founding(event('match', 10), event('gala', 10)));
+  const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
+  const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
+  const list = (of?: string) => refunds({ op: 'refunds', event: of }, { tickets: () => tickets } as KioskParts);
+  run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
+  expect(answerText(await list(), 'USD')).toBe('nothing is left to refund');
+  run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
+  expect(answerText(await list('gala'), 'USD').split('\n')).toEqual([
+    'void 2.1 --ticket gala/1,gala/2  24.00 cash',
+    'void 2.2 --ticket gala/3  5.00 card',
+    'left to refund: 2 sales, 3 tickets, 29.00; 24.00 of it in cash',
+  ]);
+  run({ op: 'void', ...base('first'), sale: '2.1', tickets: [{ event: 'gala', number: 1 }] }, { op: 'void', ...base('all'), sale: '2.2' });
+  expect(await list()).toMatchObject({ sales: 1, tickets: 1, total: 1_200, due: [{ sale: '2.1', event: 'gala', tickets: [2] }] });
+  expect(await list('match')).toMatchObject({ sales: 0 });
+  expect(await list('opera')).toMatchObject({ ok: false, reason: 'unknown_event' });
+});
+
+it('counts the cash of a sale with two cancelled events once, and names used tickets', async () => {
+  const tickets = new Tickets();
+  tickets.apply(1, founding(event('match', 10), event('gala', 10)));
+  const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
+  const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
+  run({ ...buy('a', '1 gala + 1 match'), payment: { kind: 'split', cash: 1_000 } });
+  run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
+  for (const of of ['gala', 'match']) run({ op: 'event', ...base(of), action: { kind: 'cancel', event: of } });
+  expect(
+    answerText(await refunds({ op: 'refunds' }, { tickets: () => tickets } as KioskParts), 'USD')
+      .split('\n')
+      .sort(),
+  ).toEqual([
+    'left to refund: 2 sales, 2 tickets, 24.00; 10.00 of it in cash',
+    'void 2.1 --ticket gala/1 --manager  12.00 split',
+    'void 2.1 --ticket match/1  12.00 split',
+  ]);
+});

@@ -1,0 +1,48 @@
+import type { Answer } from '../../../shared/api/responses';
+import type { SaleView } from '../../../shared/api/service';
+import type { ReprintAnswer, ReprintRequest } from '../../../shared/commands/reprint';
+import { saidOf, say, wordsOf } from '../../../shared/i18n/messages';
+import type { KioskParts } from './deps';
+import { refusing } from './responses';
+
+const REPRINTS_KEPT = 1_000;
+
+/** The print queue of a window. @throws Error in words */
+export type PrintPort = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
+
+/** Puts tickets into the print queue of this kiosk's window, which claims and counts the copies. */
+export class Reprinter {
+  /** Null without a window. */
+  printer: PrintPort | null = null;
+  /** Earlier answers: a repeated request prints nothing. */
+  private readonly answers = new Map<string, ReprintAnswer>();
+
+  constructor(private readonly parts: KioskParts) {}
+
+  async reprint(request: ReprintRequest, requestId: string): Promise<Answer> {
+    const refuse = refusing('reprint', requestId);
+    const before = this.answers.get(requestId);
+    if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', say('id_reused', requestId));
+    const problem = this.parts.problem();
+    if (problem !== null) return refuse('faulty', wordsOf(problem));
+    const sale = this.parts.sale(request.sale);
+    if (sale === null) return refuse('unknown_sale', say('unknown_here', request.sale));
+    if (sale.status !== 'live') return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', say('no_tickets_left', sale.sale));
+    const all = sale.items.flatMap(({ event, tickets, printed, states }) =>
+      tickets.flatMap((number, place) => (states[place] === 'void' ? [] : [{ event, number, copy: printed[place] ?? 0 }])),
+    );
+    const wanted = request.tickets ?? all.map(({ event, number }) => ({ event, number }));
+    const found = wanted.map((ticket) => all.find(({ event, number }) => event === ticket.event && number === ticket.number));
+    if (found.includes(undefined)) return refuse('unknown_sale', say('not_all_of_sale', sale.sale));
+    if (this.printer === null) return refuse('not_allowed', say('no_window', sale.sale));
+    try {
+      await this.printer(sale, wanted);
+    } catch (error) {
+      return refuse('not_allowed', wordsOf(saidOf(error)));
+    }
+    const answer: ReprintAnswer = { ok: true, op: 'reprint', requestId, sale: sale.sale, copies: found.map((ticket) => ticket?.copy ?? 0) };
+    this.answers.set(requestId, answer);
+    if (this.answers.size > REPRINTS_KEPT) this.answers.delete(this.answers.keys().next().value!);
+    return answer;
+  }
+}

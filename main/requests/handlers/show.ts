@@ -1,0 +1,61 @@
+import type { LogEntryView } from '../../../shared/api/responses';
+import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../../shared/commands/show';
+import { byDate } from '../../../shared/domain/eventTimes';
+import { englishOf } from '../../../shared/i18n/messages';
+import { reserveAlarms } from '../../status/reserveViews';
+import type { KioskParts } from './deps';
+
+/** Maximum commands per `show` page: more would block the kiosk for too long. */
+const SHOW_COMMANDS_MAX = 5_000;
+/** Slots read at a time for `show`. */
+const SHOW_STEP = 64;
+
+/** The state, and a page of the log. */
+export async function show(request: ShowRequest, parts: KioskParts): Promise<ShowAnswer> {
+  const { history, reads } = parts;
+  const asked = request.confirm !== false && parts.problem() === null;
+  const confirmed = asked && (await reads.confirm());
+  const replica = parts.replica();
+  const tickets = parts.tickets();
+  const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
+  const { last } = history;
+  const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
+  const events = byDate(tickets.events(), parts.siteTime()).filter((event) => request.event === undefined || event.id === request.event);
+  const to = from + limit - 1;
+  const reserves = parts.reserves();
+  const alarms = reserveAlarms(tickets, reserves).map(englishOf);
+  const state = {
+    events,
+    members: replica.members.map(({ kiosk }) => kiosk),
+    leader: replica.leader,
+    applied: tickets.applied,
+    hash: tickets.hash,
+    ...(reserves.length === 0 ? {} : { reserves }),
+    ...(alarms.length === 0 ? {} : { alarms }),
+  };
+  // Entries applied from now on are not part of the confirmed state.
+  const end = Math.min(to, last);
+  const log: LogEntryView[] = [];
+  let next = from;
+  for (let commands = 0; next <= end && commands < SHOW_COMMANDS_MAX; next += SHOW_STEP) {
+    const until = Math.min(end, next + SHOW_STEP - 1);
+    const part = await (request.event === undefined ? history.range(next, until) : history.ofEvent(request.event, next, until));
+    for (const entry of part) {
+      log.push(entry);
+      commands += entry.commands.length;
+    }
+    // Let other work run: ten thousand slots can hold some hundred thousand sales.
+    if (until < end) await new Promise(setImmediate);
+  }
+  const nextSlot = Math.min(next, end + 1);
+  return {
+    ok: true,
+    op: 'show',
+    confirmed,
+    ...(confirmed ? {} : { ageSeconds: reads.ageSeconds() }),
+    state,
+    log,
+    firstSlot: history.firstSlot,
+    ...(nextSlot <= last ? { nextSlot } : {}),
+  };
+}

@@ -1,0 +1,95 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { OpenSalesView } from '../../shared/api/ipc';
+import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '../../shared/api/printing';
+import type { KioskView, SaleRef } from '../../shared/api/service';
+import type { RunningKiosk } from '../kiosk';
+import type { PrintQueue } from '../printing';
+import { holds } from '../printing/ticketNames';
+import { LISTED_MAX } from './unprintedSales';
+
+/** The list is updated at most this often. */
+const REFRESH_MS = 100;
+/** A running kiosk prints its own sales. Others are offered them only after this time. */
+const ELSEWHERE_MS = 30_000;
+
+/** The sales whose tickets a clerk still has to print at this kiosk. */
+export class OpenSales {
+  private current: OpenSalesView = { version: 0, unprinted: [], elsewhere: [] };
+  private timer: NodeJS.Timeout | undefined;
+  private wake: NodeJS.Timeout | undefined;
+  /** When each unprinted sale of another kiosk will be offered here, by the monotonic clock. */
+  private offerAt = new Map<string, number>();
+
+  constructor(
+    private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
+    private readonly queue: Pick<PrintQueue, 'view' | 'subscribe'>,
+    private readonly onChange: () => void,
+  ) {
+    kiosk.service.subscribe(() => this.refreshSoon());
+    queue.subscribe(() => this.refreshSoon());
+    this.refreshSoon();
+  }
+
+  view(): OpenSalesView {
+    return this.current;
+  }
+
+  private refreshSoon(): void {
+    this.timer ??= setTimeout(() => this.refresh(), REFRESH_MS);
+  }
+
+  private refresh(): void {
+    this.timer = undefined;
+    const view = this.kiosk.service.view();
+    const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
+    const inQueue = new Set(jobs.map(({ sale }) => sale));
+    const failed = [...new Set(jobs.filter(asksClerk).map(({ sale }) => sale))].slice(-LISTED_MAX);
+    const logged = this.kiosk.unprinted.list().filter(({ sale }) => !inQueue.has(sale) || this.isOpen(sale, jobs));
+    // The index knows nothing of prints that failed here, or of sales that only the ledger has.
+    const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
+      .filter((id) => this.isOpen(id, jobs))
+      .map((id) => this.kiosk.service.sale(id)!)
+      .map(({ sale, requestId, kiosk }) => ({ sale, requestId, kiosk }));
+    const own = new Map([...local, ...logged.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]));
+    const next = {
+      version: this.current.version,
+      unprinted: [...own.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
+      elsewhere: this.findElsewhere(logged, view),
+    };
+    if (isDeepStrictEqual(next, this.current)) return;
+    this.current = { ...next, version: next.version + 1 };
+    this.onChange();
+  }
+
+  /** Whether a print of this sale waits for the clerk's decision, or a valid ticket of it is neither printed nor being printed here. */
+  private isOpen(id: string, allJobs: readonly PrintJobView[]): boolean {
+    const sale = this.kiosk.service.sale(id);
+    if (sale?.status !== 'live') return false;
+    const jobs = allJobs.filter((job) => job.sale === id);
+    if (jobs.some(asksClerk)) return true;
+    const queued = jobs.filter((job) => isOnItsWay(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
+    return sale.items.some(
+      ({ event, cancelled, tickets, confirmed, states }) =>
+        !cancelled && tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !holds(queued, { event, number })),
+    );
+  }
+
+  /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `ELSEWHERE_MS`. */
+  private findElsewhere(unprinted: readonly SaleRef[], view: KioskView): readonly ElsewhereSale[] {
+    const now = performance.now();
+    const sales = unprinted.filter(({ kiosk }) => kiosk !== view.kiosk.id);
+    this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + ELSEWHERE_MS]));
+    const upcoming = [...this.offerAt.values()].filter((at) => at > now);
+    clearTimeout(this.wake);
+    if (upcoming.length > 0) this.wake = setTimeout(() => this.refreshSoon(), Math.min(...upcoming) - now);
+    return sales
+      .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
+      .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)
+      .slice(0, LISTED_MAX);
+  }
+}
+
+/** Whether a request is being cancelled at this kiosk, and the log has not answered yet. */
+export function isBeingCancelled({ pending }: KioskView, requestId: string): boolean {
+  return pending.some(({ op, target }) => op === 'cancel' && target === requestId);
+}

@@ -1,0 +1,156 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { activeClerk } from '../../shared/api/access';
+import type { RouteTable, WindowMode } from '../../shared/api/ipc';
+import type { SessionView } from '../../shared/api/session';
+import { DEFAULT_SETTINGS, EMPTY_TILL, PERMISSIONS, type Permission } from '../../shared/constants';
+import { said } from '../../shared/i18n/messages';
+import { electron, reset, world } from '../window/testing/electron';
+import { createRouter } from './router';
+import { type RouteDeps, runningRoutes, startRoutes } from './routes';
+import type { SettingsFile } from './settings';
+import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
+
+beforeEach(reset);
+
+/** The second ticket was claimed for printing. The receipt was claimed for all sales but 2.1. */
+const ITEMS = [{ event: 'match', tickets: [1, 2], printed: [0, 1] }];
+const CLAIMED = [{ event: 'match', number: 2 }];
+const TICKETS = '/data/tickets/sale.pdf';
+const JOB = { sale: '2.1', kind: 'tickets', tickets: CLAIMED, file: TICKETS };
+
+type Session = Pick<SessionView, 'state' | 'clerk'>;
+
+function signedIn(...permissions: readonly Permission[]): Session {
+  return { state: 'signed_in', clerk: { id: 'ann', name: 'Ann', active: true, permissions } };
+}
+
+/** A clerk for each single permission, one with none, and the two states in which nobody may do anything. */
+const ROLES: Readonly<Record<string, Session>> = {
+  ...Object.fromEntries(PERMISSIONS.map((permission) => [permission, signedIn(permission)])),
+  none: signedIn(),
+  locked: { ...signedIn(...PERMISSIONS), state: 'locked' },
+  signed_out: { state: 'signed_out', clerk: null },
+};
+
+function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
+  const view = () => ({ desk: { ...desk, shift: { expected: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
+  const deps = {
+    kiosk: {
+      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
+      session: {
+        view: () => desk,
+        get clerk() {
+          return activeClerk(desk);
+        },
+      },
+      actions: {
+        view: (isVisible: (...action: string[]) => boolean) =>
+          ['ann void', 'bob buy', 'bob void'].filter((action) => isVisible(...action.split(' '))),
+      },
+    },
+    queue: {
+      view: () => ({
+        jobs: [
+          { ...JOB, id: 'own', clerk: 'ann' },
+          { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
+        ],
+      }),
+    },
+    desktop: { openPath: electron.openPath },
+    mode,
+  } as unknown as RouteDeps;
+  return { ...startRoutes(deps.kiosk, { get: () => DEFAULT_SETTINGS } as SettingsFile, mode), ...runningRoutes(deps) };
+}
+
+function routerFor(desk: Session, routes = routesFor(desk)) {
+  return createRouter(
+    routes,
+    () => desk,
+    () => undefined,
+  );
+}
+
+/** The roles whose call reaches the handler. */
+async function admitted(name: string, argument: unknown): Promise<string> {
+  const roles: string[] = [];
+  for (const [role, desk] of Object.entries(ROLES)) {
+    const reply = await routerFor(desk, { [name]: { ...routesFor(desk)[name]!, handle: () => roles.push(role) } })(name, argument);
+    if (!roles.includes(role)) expect(reply).toMatchObject({ ok: false, error: { code: desk.state === role ? role : 'no_permission' } });
+  }
+  const clerks = `${PERMISSIONS.join(' ')} none`;
+  return roles.join(' ').replace(`${clerks} locked signed_out`, 'anyone').replace(clerks, 'clerk');
+}
+
+describe.each(Object.entries(KIOSK_CASES))('%s', (name, known) => {
+  it(`is for: ${known.roles}`, async () => {
+    expect(await admitted(name, known.good)).toBe(known.roles);
+  });
+
+  it('refuses malformed arguments', async () => {
+    const router = routerFor(signedIn(...PERMISSIONS));
+    for (const [what, argument] of [...hostileArguments(known), ['an error', new Error('name')] as const])
+      expect(await router(name, argument), what).toMatchObject({ ok: false, error: { code: 'misunderstood' } });
+  });
+});
+
+const order = (more: object) => ({ sale: '2.1', printer: null, paper: 'ticket', ...more });
+
+it.each([
+  ['print', order({ receipt: true }), 'sell reprint'],
+  ['print', order({ receipt: true, sale: '3.1' }), 'reprint'],
+  ['print', order({ tickets: CLAIMED }), 'reprint'],
+  ['print', order({}), 'reprint'],
+  ['printAnswer', { id: 'other', answer: 'copy' }, 'reprint'],
+  ['printAnswer', { id: 'other', answer: 'printed' }, 'sell reprint'],
+  ['openFile', 'bob.pdf', 'reprint'],
+  ['setSetting', { language: 'de' }, 'anyone'],
+  ['setSetting', { gate: 'match' }, 'admit'],
+  ['setSetting', { printsAtOnce: true }, 'sell reprint'],
+  ['approve', { request: { op: 'stop' }, approval: { clerk: 'mia', pin: '4711' } }, 'anyone'],
+])('%s %j is for: %s', async (name, argument, roles) => {
+  expect(await admitted(name, argument)).toBe(roles);
+});
+
+it('a setting cannot hide behind one that anyone may change', async () => {
+  expect(await routerFor(ROLES.locked!)('setSetting', { theme: 'dark', lockMinutes: 0 })).toMatchObject({
+    error: { code: 'misunderstood' },
+  });
+});
+
+it('only the rows of the table are routes', async () => {
+  for (const name of ['constructor', '__proto__', 'toString', '', ['view'], null])
+    expect(await routerFor(signedIn())(name, undefined)).toMatchObject({ error: { code: 'misunderstood' } });
+});
+
+it('the view has customers’ names only for clerks who sell, and the drawer only for its clerk', async () => {
+  for (const [role, desk] of Object.entries(ROLES)) {
+    const view = JSON.stringify(await routerFor(desk)('view', undefined));
+    expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', desk.state === 'signed_in']);
+  }
+});
+
+it('clerks see their own actions, sellers also open sales, and managers all', async () => {
+  expect(await routerFor(signedIn('sell'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy'] });
+  expect(await routerFor(signedIn('admit'))('actions', undefined)).toMatchObject({ value: ['ann void'] });
+  expect(await routerFor(signedIn('clerks'))('actions', undefined)).toMatchObject({ value: ['ann void', 'bob buy', 'bob void'] });
+});
+
+it('the next clerk takes over the cart, but not the last sale', async () => {
+  const desk = { ...signedIn('sell') };
+  const router = routerFor(desk);
+  const till = { ...EMPTY_TILL, cart: [{ event: 'match', category: 'adult', n: 1, price: 0 }], last: '2.1' };
+  await router('keepTill', till);
+  expect(await router('till', undefined)).toMatchObject({ value: till });
+  desk.clerk = { ...desk.clerk!, id: 'bob' };
+  expect(await router('till', undefined)).toMatchObject({ value: { ...till, last: null } });
+});
+
+it('opens only files that the kiosk has saved, and never at a locked counter', async () => {
+  const desk = signedIn('sell');
+  for (const file of ['/bin/sh', '/data/tickets/../../bin/sh', ''])
+    expect(await routerFor(desk)('openFile', file)).toEqual({ ok: false, error: said('file_not_opened', file) });
+  expect(await routerFor(desk, routesFor(desk, 'counter'))('openFile', TICKETS)).toMatchObject({ ok: false });
+  expect(world.asked).toEqual([]);
+  expect(await routerFor(desk)('openFile', TICKETS)).toMatchObject({ ok: true });
+  expect(world.asked).toEqual([`open ${TICKETS}`]);
+});

@@ -1,0 +1,251 @@
+import { z } from 'zod';
+import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import type { RouteTable, WindowMode } from '../../shared/api/ipc';
+import { PAPERS, PRINT_ANSWERS } from '../../shared/api/printing';
+import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
+import { isChanging, type PageRequest, requestSchema } from '../../shared/api/requests';
+import type { Actor, KioskView } from '../../shared/api/service';
+import { signInSchema } from '../../shared/api/session';
+import { type Settings, settingsSchema } from '../../shared/api/settings';
+import { type Till, tillSchema } from '../../shared/api/till';
+import { kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { requestIdSchema, saleIdSchema, ticketsSchema } from '../../shared/commands/fields';
+import { EMPTY_TILL } from '../../shared/constants';
+import { nameIdSchema } from '../../shared/domain/site';
+import { told } from '../../shared/i18n/messages';
+import type { RunningKiosk } from '../kiosk';
+import { type PageParts, type PrintQueue, ticketDocuments } from '../printing';
+import { holds, type TicketName } from '../printing/ticketNames';
+import { writeExport, writeFresh } from '../reports/exportFiles';
+import { runLine } from './consoleLine';
+import type { OpenSales } from './openSales';
+import { route } from './router';
+import type { SettingsFile } from './settings';
+
+/** What the routes need from Electron. */
+export interface Desktop {
+  printWindowToPdf(): Promise<Uint8Array>;
+  /** Starts the print page ahead of its use. */
+  warmPrintPage(): void;
+  /** Opens a file in the desktop's program for it. Resolves with the error; '' for none. */
+  openPath(file: string): Promise<string>;
+}
+
+export interface RouteDeps {
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'reports' | 'actions'>;
+  readonly exportFolder: string;
+  readonly queue: PrintQueue;
+  readonly openSales: Pick<OpenSales, 'view'>;
+  readonly desktop: Desktop;
+  readonly pages: () => PageParts;
+  readonly mode: WindowMode;
+}
+
+/** The route table of a kiosk's window. The page takes its types from it. */
+export type KioskRoutes = ReturnType<typeof startRoutes> & ReturnType<typeof runningRoutes>;
+
+const CLERK: Actor = { kind: 'clerk', approval: null };
+
+const nothing = z.void();
+const pageRequest = requestSchema.refine(
+  (request) => !isChanging(request) || request.id !== undefined,
+  'a change needs an id',
+) as z.ZodType<PageRequest>;
+/** A printer of null means "PDF to a folder". */
+const printChoice = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPERS) });
+/** Without `tickets`, all tickets of the sale are printed. */
+const printOrder = printChoice.extend({ sale: saleIdSchema, tickets: ticketsSchema.optional(), receipt: z.boolean().optional() });
+
+/** Who may change each setting. */
+const SETTING_ACCESS: Readonly<Record<keyof Settings, Access>> = {
+  language: 'anyone',
+  theme: 'anyone',
+  sound: 'clerk',
+  lockMinutes: ['clerks'],
+  printsAtOnce: PRINT_ACCESS,
+  gate: ['admit'],
+};
+const oneSetting = settingsSchema
+  .partial()
+  .refine((change) => Object.keys(change).length === 1 && !Object.values(change).includes(undefined), 'change one setting') as z.ZodType<
+  Partial<Settings>
+>;
+
+/** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
+export function startRoutes({ service, session }: Pick<RunningKiosk, 'service' | 'session'>, settings: SettingsFile, mode: WindowMode) {
+  let kept = { till: EMPTY_TILL, clerk: '' };
+  return {
+    view: route('anyone', nothing, () => redact(service.view())),
+    windowMode: route('anyone', nothing, () => mode),
+    settings: route('anyone', nothing, () => settings.get()),
+    setSetting: route(
+      (change) => SETTING_ACCESS[Object.keys(change)[0] as keyof Settings],
+      oneSetting,
+      (change) => settings.set({ ...settings.get(), ...change }),
+    ),
+    /** The next clerk takes over the cart, but not the open sale. */
+    till: route(
+      ['sell'],
+      nothing,
+      (): Till => (kept.clerk === session.clerk?.id ? kept.till : { ...kept.till, pending: null, last: null }),
+    ),
+    keepTill: route(['sell'], tillSchema, (till) => {
+      kept = { till, clerk: session.clerk!.id };
+    }),
+  } satisfies RouteTable;
+}
+
+/** All other routes. Each row says who may call it, what it takes, and what it does. */
+export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, pages, mode }: RouteDeps) {
+  const { service, session, reports, actions } = kiosk;
+  /** The newest export. Only the clerk who made it may open it. */
+  let exported: { readonly file: string; readonly clerk: string } | null = null;
+  const clerk = () => session.clerk!.id;
+  /** Clerks see their own actions, and managers see all. Whoever sells also sees open sales, because that customer may still be waiting. */
+  const isVisible = (owner: string, op: string) =>
+    owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
+  const findSale = (id: string) => {
+    const found = service.sale(id);
+    if (found === null) throw told('not_committed', id);
+    return found;
+  };
+  /** Whoever sells may print originals. A copy needs the permission to reprint. */
+  const printAccess = (id: string, tickets: readonly TicketName[] | undefined, receipt = false): Access => {
+    const { items = [], receipts = 0 } = service.sale(id) ?? {};
+    const claimed = items.flatMap(({ event, tickets: numbers, printed }) =>
+      numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
+    );
+    const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || holds(tickets, ticket));
+    return isCopy ? ['reprint'] : PRINT_ACCESS;
+  };
+  const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
+
+  return {
+    /** Also unlocks the screen. */
+    signIn: route('anyone', signInSchema, (who) => session.signIn(who.clerk, who.pin)),
+    signOut: route('clerk', nothing, () => session.signOut()),
+    lock: route('anyone', nothing, () => session.lock()),
+
+    /** Each command has a permission of its own (shared/commands), which the session checks. */
+    execute: route('clerk', pageRequest, (request) => service.handle(request, CLERK)),
+    /** Like `execute`, with a manager's PIN. Only `stop` is also accepted at a locked or signed-out screen. */
+    approve: route(
+      ({ request }) => (request.op === 'stop' ? 'anyone' : 'clerk'),
+      z.strictObject({ request: pageRequest, approval: signInSchema }),
+      ({ request, approval }) => service.handle(request, { kind: 'clerk', approval }),
+    ),
+    console: route(['kiosks'], z.string().max(2_000), (line) =>
+      runLine((request, onProgress) => service.handle(request, CLERK, onProgress), line, service.currency),
+    ),
+    actions: route('clerk', nothing, () => actions.view(isVisible)),
+    /** The clerk has seen the outcome of this action. Returns the remaining actions. */
+    acknowledge: route('clerk', requestIdSchema, (id) => {
+      actions.acknowledge(id, isVisible);
+      return actions.view(isVisible);
+    }),
+
+    /** Whether a majority confirms that this kiosk is up to date; if not, the age of its data. */
+    freshness: route('anyone', nothing, async () => {
+      const shown = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
+      return shown.ok && shown.op === 'show' ? { confirmed: shown.confirmed, ageSeconds: shown.ageSeconds ?? 0 } : null;
+    }),
+    log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
+      service.log(from, limit),
+    ),
+    membershipChanges: route(['kiosks'], nothing, () => reports.membershipChanges()),
+    sale: route(SALES_ACCESS, saleIdSchema, (id) => service.sale(id)),
+    search: route(SALES_ACCESS, searchQuerySchema, (query) => reports.search(query)),
+    /** What is left to refund of cancelled events. */
+    refunds: route(SALES_ACCESS, nothing, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
+    report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
+    /** The shifts below number `before`, newest first. Without the permission for reports, only the clerk's own. */
+    shifts: route(
+      ['sell', 'reports'],
+      z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
+      ({ before, limit }) =>
+        reports.shifts(before, limit).filter((shift) => shift.clerk === clerk() || allows(session.view(), ['reports'])),
+    ),
+
+    exportCsv: route(['reports'], exportSchema, async (query) => {
+      const by = clerk();
+      const written = await writeExport(exportFolder, await reports.exportCsv(query, pages().language));
+      exported = { file: written.file, clerk: by };
+      return written;
+    }),
+    /** Saves the report on the screen under this name, and returns the path. */
+    exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
+      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
+      return exported.file;
+    }),
+    /** Opens an export or a PDF of tickets in the desktop's program for it. */
+    openFile: route(
+      (file) => {
+        const job = jobOfFile(file);
+        if (job === undefined) return ['sell', 'reports'];
+        return job.clerk === session.clerk?.id ? PRINT_ACCESS : ['reprint'];
+      },
+      z.string().max(4_096),
+      async (file) => {
+        // Any other path could start a program. At a locked counter, so could the viewer.
+        const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
+        if (!allowed || (await desktop.openPath(file)) !== '') throw told('file_not_opened', file);
+      },
+    ),
+
+    /** Previews of a sale's tickets. */
+    tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
+      // Somebody who looks at tickets will probably print them.
+      desktop.warmPrintPage();
+      const parts = pages();
+      const mayReprint = allows(session.view(), ['reprint']);
+      // The preview of a printed ticket is as good as a copy.
+      const codeOf: PageParts['codeOf'] = (ticket) =>
+        mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? parts.codeOf(ticket) : 'PREVIEW';
+      return ticketDocuments(findSale(id), { ...parts, codeOf });
+    }),
+    /** Returns the ids of the new jobs. */
+    print: route(
+      ({ sale, tickets, receipt }) => printAccess(sale, tickets, receipt),
+      printOrder,
+      (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: clerk() }),
+    ),
+    /** A clerk's decision about a job in the queue. */
+    printAnswer: route(
+      ({ id, answer }) => {
+        const job = queue.view().jobs.find((other) => other.id === id);
+        // Clerks may always finish their own failed print.
+        return answer === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
+          ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
+          : PRINT_ACCESS;
+      },
+      z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_ANSWERS) }),
+      ({ id, answer }) => queue.answer(id, answer),
+    ),
+    printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
+    printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),
+    openSales: route(PRINT_ACCESS, nothing, () => openSales.view()),
+    /** The open sales in full. The page asks for them only while it lists them. */
+    openSaleDetails: route(PRINT_ACCESS, nothing, () => {
+      const { unprinted, elsewhere } = openSales.view();
+      return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
+    }),
+
+    /** In the demo, opens the window of another kiosk: scripts/start.mjs reads this line. */
+    startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
+      if (mode === 'demo') process.stdout.write(`start ${id}\n`);
+    }),
+  } satisfies RouteTable;
+}
+
+/** Leaves out what the current session may not see: customers' names, the cash in the drawer, and pending requests. */
+function redact(view: KioskView): KioskView {
+  const { desk, events, pending } = view;
+  return {
+    ...view,
+    events: allows(desk, ['sell'])
+      ? events
+      : events.map((event) => (event.holds ? { ...event, holds: event.holds.map((hold) => ({ ...hold, for: '' })) } : event)),
+    desk: allows(desk, 'clerk') ? desk : { ...desk, shift: null },
+    pending: allows(desk, ['kiosks']) ? pending : [],
+  };
+}

@@ -1,0 +1,279 @@
+import { setTimeout } from 'node:timers/promises';
+import { activeClerk } from '../../shared/api/access';
+import { isChanging, type Operation, type Request } from '../../shared/api/requests';
+import type { Answer, Refusal } from '../../shared/api/responses';
+import type { Approval, SessionView, SignIn } from '../../shared/api/session';
+import type { KioskId } from '../../shared/ballot';
+import { definitionOf } from '../../shared/commands';
+import type { Needed } from '../../shared/commands/definition';
+import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
+import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
+import type { ShiftView } from '../../shared/domain/shifts';
+import { say, type Words } from '../../shared/i18n/messages';
+import type { Command } from '../../shared/log/values';
+import type { Tickets } from '../tickets';
+import { isPin, PinGate } from './pins';
+
+/** Time between two tries to open the demo. */
+const DEMO_RETRY_MS = 250;
+
+export interface ClerkSessionParts {
+  readonly kiosk: KioskId;
+  /** This is a demo site. */
+  readonly demo: boolean;
+  readonly tickets: () => Tickets;
+  /** Carries out a request in the name of the operator. */
+  readonly command: (request: Request) => Promise<Answer>;
+  /** Returns a command of this kiosk whose outcome is unknown, or null. */
+  readonly openCommand: (id: string) => Command | null;
+  /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. */
+  readonly confirm: () => Promise<boolean>;
+  /** A clerk signed in or out, or locked the screen. */
+  readonly onChange: () => void;
+  /** Milliseconds of a monotonic clock. */
+  readonly now: () => number;
+}
+
+/** The operator may do everything. On a new site without clerks, everybody is the operator. */
+const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: PERMISSIONS, active: true };
+
+/** A request that may be carried out, in the name of its clerk. */
+interface Allowed {
+  readonly request: Request;
+  /** The manager whose PIN allowed it. */
+  readonly approver?: string;
+}
+
+interface SignedIn {
+  readonly clerk: string;
+  /** The hash of the clerk's PIN at the time. */
+  readonly pinKey: string | undefined;
+  readonly locked: boolean;
+}
+
+/**
+ * The clerk who is signed in at this kiosk's window, and what that clerk may do. Kept in memory only: a reloaded page keeps its
+ * clerk, a restarted kiosk asks for a PIN.
+ */
+export class ClerkSession {
+  private signedIn: SignedIn | null = null;
+  private readonly gate: PinGate;
+  private checking: Promise<void> = Promise.resolve();
+  /** This kiosk was up to date once and the site had no clerks. It would have heard of new ones. */
+  private knownToBeNew = false;
+  private learning = false;
+
+  constructor(private readonly parts: ClerkSessionParts) {
+    this.gate = new PinGate(parts.now);
+  }
+
+  view(): SessionView {
+    const { demo } = this.parts;
+    const { signedIn } = this;
+    const clerks = this.clerks.map(viewOf);
+    if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
+    const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.pinKey(id) === signedIn.pinKey) ?? null;
+    // Deactivating a clerk or changing the PIN ends the session for good.
+    if (clerk === null) this.signedIn = null;
+    if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
+    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.shiftOf(clerk.id), clerks, demo };
+  }
+
+  /** Also unlocks the screen, for the same or another clerk. */
+  async signIn(id: string, pin: string): Promise<SignIn> {
+    const checked = await this.checkPin(id, pin);
+    if (checked.ok) this.enter(id);
+    return checked;
+  }
+
+  signOut(): void {
+    this.signedIn = null;
+    this.parts.onChange();
+  }
+
+  /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
+  lock(): void {
+    if (this.signedIn === null) return;
+    this.signedIn = { ...this.signedIn, locked: true };
+    this.parts.onChange();
+  }
+
+  /** Whether the clerk may do this, or a manager allows it with a PIN. */
+  async check(request: Request, approval: Approval | null): Promise<Allowed | Refusal> {
+    const { state, clerk } = this.view();
+    const { op } = request;
+    if (state === 'set_up') {
+      const open = ALWAYS_OPEN.has(op) || (await this.isNew()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
+      if (open) return { request: named(request, OPERATOR) };
+      // The site has clerks by now, or this kiosk may not know them yet (it is new, or was away).
+      return refused(request, 'signed_out', this.clerks.length === 0 ? unconfirmed(request) : say('signed_out'));
+    }
+    // Leaving kiosk mode takes a PIN with permission, also on a locked screen or with nobody signed in.
+    if (op === 'stop' && approval !== null) return this.approved(request, 'kiosks', approval);
+    if (clerk === null) return refused(request, 'signed_out', say('signed_out'));
+    if (state === 'locked') return refused(request, 'signed_out', say('locked'));
+    const own = named(request, clerk.id);
+    const needed = this.needed(request, clerk.id);
+    if (needed === 'operator') return refused(request, 'not_allowed', op === 'cancel' ? say('not_open') : say('operator_only'));
+    if (needed === 'clerk' || clerk.permissions.includes(needed)) return this.drawerRefusal(request, clerk) ?? { request: own };
+    // Check before a manager has to come, and again afterwards: the drawer may have been closed meanwhile.
+    const early = op === 'void' ? this.drawerRefusal(request, clerk) : null;
+    if (early !== null) return early;
+    const approved = await this.approved(own, needed, approval);
+    return 'ok' in approved ? approved : (this.drawerRefusal(request, clerk) ?? approved);
+  }
+
+  private needed(request: Request, id: string): Needed {
+    const { permission } = definitionOf(request.op);
+    if (typeof permission !== 'function') return permission;
+    return permission(request as never, { id, shift: this.shiftOf(id)?.shift ?? null, openCommand: this.parts.openCommand });
+  }
+
+  /** The first manager of a new site is signed in at once. */
+  onAnswer(answer: Answer): void {
+    if (this.signedIn === null && answer.ok && answer.op === 'clerk') this.enter(answer.clerk);
+  }
+
+  /** Who uses the window; null if nobody is signed in or the screen is locked. */
+  get clerk(): ClerkView | null {
+    return activeClerk(this.view());
+  }
+
+  /** The window is open. In a demo it begins with a signed-in clerk, as soon as the site has a majority. */
+  open(): void {
+    if (this.parts.demo) void this.openDemo();
+  }
+
+  private async openDemo(): Promise<void> {
+    while (!(await this.beginDemo())) await setTimeout(DEMO_RETRY_MS);
+  }
+
+  /**
+   * Creates the demo's clerk and opens a drawer, once, and signs the clerk in.
+   * @returns false if the site can't do this yet; try again
+   */
+  async beginDemo(): Promise<boolean> {
+    const { id, name, pin, float } = DEMO_CLERK;
+    const { command } = this.parts;
+    if (this.parts.tickets().clerks.get(id) === undefined) {
+      // All kiosks of the demo use one request id, so only one clerk is created.
+      const made = await command({
+        op: 'clerk',
+        action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
+        id: 'demo-clerk',
+      });
+      if (!made.ok) return false;
+    }
+    if (this.shiftOf(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
+    this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
+    this.parts.onChange();
+    return true;
+  }
+
+  private get clerks(): readonly Clerk[] {
+    return this.parts.tickets().clerks.all();
+  }
+
+  private shiftOf(clerk: string): ShiftView | null {
+    return this.parts.tickets().shifts.openOf(this.parts.kiosk, clerk);
+  }
+
+  /** A refusal if the request moves cash and this clerk has no open drawer here. */
+  private drawerRefusal(request: Request, { id, name }: ClerkView): Refusal | null {
+    if ((request.op !== 'buy' && request.op !== 'void') || this.shiftOf(id) !== null) return null;
+    if (request.op === 'buy') return refused(request, 'no_shift', say('drawer_closed', name));
+    const sale = this.parts.tickets().sale(request.sale);
+    const cash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
+    return cash ? refused(request, 'no_shift', say('cash_back_drawer', name)) : null;
+  }
+
+  private pinKey(clerk: string): string | undefined {
+    return this.parts.tickets().clerks.get(clerk)?.pin.key;
+  }
+
+  private enter(clerk: string): void {
+    this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
+    this.parts.onChange();
+  }
+
+  /** No clerks are known here, but the site may have some. */
+  get unsure(): boolean {
+    return !this.knownToBeNew && this.clerks.length === 0;
+  }
+
+  /** Finds out early whether the site has clerks, so that the first sale does not have to wait. Called when a leader is reached. */
+  learn(): void {
+    if (this.learning || !this.unsure) return;
+    this.learning = true;
+    setImmediate(() => void this.isNew().finally(() => (this.learning = false)));
+  }
+
+  /** Whether the whole site has no clerks, not only the log known here. */
+  private async isNew(): Promise<boolean> {
+    this.knownToBeNew ||= (await this.parts.confirm()) && this.clerks.length === 0;
+    return this.knownToBeNew && this.clerks.length === 0;
+  }
+
+  /** Checks one PIN at a time. Parallel tries would all start before the first one failed. */
+  private checkPin(id: string, pin: string): Promise<SignIn> {
+    const checked = this.checking.then(() => this.judge(id, pin));
+    this.checking = checked.then(() => undefined);
+    return checked;
+  }
+
+  private async judge(id: string, pin: string): Promise<SignIn> {
+    const clerk = this.parts.tickets().clerks.get(id);
+    if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...say('clerk_gone', id) };
+    const waiting = this.gate.waitMs(id);
+    if (waiting > 0) return tooManyTries(waiting);
+    const right = await isPin(pin, clerk.pin);
+    const waitMs = this.gate.judge(id, right);
+    if (right) return { ok: true };
+    return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...say('wrong_pin') };
+  }
+
+  /** Checks the PIN of a manager who allows what the clerk may not do alone. */
+  private async approved(request: Request, needed: Permission, approval: Approval | null): Promise<Allowed | Refusal> {
+    if (approval === null) return { ...refused(request, 'not_permitted', say('not_permitted', needed)), needs: needed };
+    const checked = await this.checkPin(approval.clerk, approval.pin);
+    if (!checked.ok) return refused(request, 'wrong_pin', checked);
+    if (this.parts.tickets().clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
+      return refused(request, 'not_permitted', say('may_not_allow', approval.clerk));
+    return { request, approver: approval.clerk };
+  }
+}
+
+/** Allowed before it is known whether the site has clerks. */
+const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
+/** Safe before that is known, since they need a majority anyway. */
+const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+
+/** A recovery is for a site without a majority, which can't confirm its clerks. So the operator has to do it from a client. */
+function unconfirmed({ op }: Request): Words {
+  return op === 'recover' ? say('recover_by_client') : say('clerks_unknown');
+}
+
+/** Sets the clerk of a request: the page can't act for somebody else. */
+function named(request: Request, clerk: string): Request {
+  return isChanging(request) ? { ...request, clerk } : request;
+}
+
+function viewOf({ id, name, permissions, active }: Clerk): ClerkView {
+  return { id, name, permissions, active };
+}
+
+function tooManyTries(waitMs: number): SignIn {
+  const seconds = Math.ceil(waitMs / 1_000);
+  return { ok: false, reason: 'wait', ...say('pin_wait', seconds), waitMs };
+}
+
+function refused(request: Request, reason: Refusal['reason'], { message, said }: Words): Refusal {
+  return {
+    ok: false,
+    op: request.op,
+    ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}),
+    reason,
+    message,
+    said,
+  };
+}

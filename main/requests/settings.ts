@@ -1,0 +1,43 @@
+import path from 'node:path';
+import { z } from 'zod';
+import { type Settings, settingsSchema } from '../../shared/api/settings';
+import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { Collection } from '../storage/collection';
+
+/** The window's settings in their own datastore. If it can't be read, the defaults count. */
+export class SettingsFile {
+  private readonly listeners: (() => void)[] = [];
+
+  private constructor(
+    private current: Settings,
+    private readonly save: (settings: Settings) => Promise<void>,
+  ) {}
+
+  /** Loads the settings from a data folder that this process has locked. Errors are logged. */
+  static async open(folder: string, log: (line: string) => void, defaults: Settings = DEFAULT_SETTINGS): Promise<SettingsFile> {
+    const file = path.join(folder, 'window.db');
+    // An older program knew fewer settings.
+    const schema = z.preprocess((saved) => saved && { ...defaults, ...saved }, settingsSchema);
+    const collection = new Collection({ file, schema, oldFiles: /^(window)\.json$/, log });
+    const [current = defaults] = await collection.load();
+    return new SettingsFile(current, (settings) =>
+      collection.set('window', settings).catch((error: Error) => log(`could not write the settings to ${file}: ${error.message}`)),
+    );
+  }
+
+  get(): Settings {
+    return this.current;
+  }
+
+  /** Called after each change. */
+  subscribe(listener: () => void): void {
+    this.listeners.push(listener);
+  }
+
+  /** Resolves when the settings are saved, or the error is logged. The window uses them in both cases. */
+  set(settings: Settings): Promise<void> {
+    this.current = settings;
+    for (const listener of this.listeners) listener();
+    return this.save(settings);
+  }
+}

@@ -1,0 +1,73 @@
+import { describe, expect, it, vi } from 'vitest';
+import type { Command } from '../../shared/log/values';
+import { Tickets } from '../tickets';
+import { batch, buy, event, founding } from '../tickets/fixtures';
+import { LISTED_MAX, UnprintedSales } from './unprintedSales';
+
+function openSite() {
+  const engine = { tickets: new Tickets() };
+  engine.tickets.apply(1, founding(event('match', 100_000), event('gala', 10)));
+  const index = new UnprintedSales(engine);
+  /** Applies a command in a slot of its own, and returns the id that a sale has there. */
+  const apply = (fields: object) => {
+    const slot = engine.tickets.applied + 1;
+    const command = { kiosk: 1, clerk: 'operator', at: 0, ...fields, issued: slot - 1, requestId: `r${slot}` } as Command;
+    expect(engine.tickets.apply(slot, batch(command))[0]).toMatchObject({ ok: true });
+    return `${slot}.1`;
+  };
+  return {
+    engine,
+    apply,
+    sell: (kiosk: number, items = '2 match') => apply(buy('', items, { kiosk })),
+    /** Claims both tickets of a sale, and confirms this many. */
+    print(sale: string, confirmed = 2) {
+      const tickets = engine.tickets.sale(sale)!.items[0]!.tickets.map((number) => ({ event: 'match', number }));
+      apply({ op: 'print', sale, tickets });
+      apply({ op: 'confirm', sale, tickets: tickets.slice(0, confirmed) });
+    },
+    listed: () => index.list().map(({ sale }) => sale),
+  };
+}
+
+describe('unprinted sales (S23)', () => {
+  it.each([true, false])('stay listed until they are printed, given back or for a cancelled event (listed before: %s)', (early) => {
+    const { apply, sell, print, listed } = openSite();
+    const sales = [sell(1), sell(2), sell(1), sell(1), sell(1, '1 gala'), sell(3, '1 gala + 1 match')] as const;
+    const [, half, printed, voided, , mixed] = sales;
+    if (early) expect(listed()).toEqual(sales.toReversed());
+    apply({ op: 'cancel', target: 'r2' });
+    print(half, 1);
+    print(printed);
+    apply({ op: 'void', sale: voided });
+    apply({ op: 'event', action: { kind: 'cancel', event: 'gala' } });
+    expect(listed()).toEqual([mixed, half]);
+  });
+
+  it('are found in a snapshot', () => {
+    const { engine, sell, listed } = openSite();
+    const first = sell(1);
+    expect(listed()).toEqual([first]);
+    const second = sell(2);
+    engine.tickets = new Tickets(engine.tickets.snapshot());
+    expect(listed()).toEqual([second, first]);
+  });
+
+  it('are limited for each kiosk, and an older one moves up when a newer one is printed', () => {
+    const { sell, print, listed } = openSite();
+    const other = sell(2);
+    const own = Array.from({ length: LISTED_MAX + 1 }, () => sell(1)).reverse();
+    expect(listed()).toEqual([...own.slice(0, -1), other]);
+    print(own[0]!);
+    expect(listed()).toEqual([...own.slice(1), other]);
+  });
+
+  it('cost the same to list, however many there are', () => {
+    const { engine, sell, listed } = openSite();
+    for (let count = 0; count < 10 * LISTED_MAX; count += 1) sell(1);
+    listed();
+    sell(1);
+    const [checked, decoded] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
+    listed();
+    expect([checked.mock.calls.length, decoded.mock.calls.length]).toEqual([1, LISTED_MAX]);
+  });
+});

@@ -1,0 +1,59 @@
+import type { SaleRef } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
+import type { Engine } from '../engine';
+import { needsPrinting, saleId, type Tickets } from '../tickets';
+
+/** After a start, only this many sales are searched, because unprinted sales are recent. */
+export const LOOK_BACK_SALES = 20_000;
+/** The most sales that are listed for each kiosk. */
+export const LISTED_MAX = 100;
+
+/**
+ * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered again
+ * after a restart, and at another kiosk if their own stays offline.
+ */
+export class UnprintedSales {
+  /** For each kiosk, the rows in the table of sales that were unprinted when last checked, oldest first. */
+  private readonly rows = new Map<KioskId, number[]>();
+  private indexed: Tickets | null = null;
+  private nextRow = 0;
+
+  constructor(private readonly engine: Pick<Engine, 'tickets'>) {}
+
+  /** Returns the newest unprinted sales of each kiosk, newest first. It reads only these, and the sales made since the last call. */
+  list(): readonly SaleRef[] {
+    this.catchUp();
+    return [...this.rows.values()]
+      .flatMap((rows) => this.findNewest(rows))
+      .sort((a, b) => b.row - a.row)
+      .map((sale) => ({ sale: saleId(sale), requestId: sale.requestId, kiosk: sale.kiosk }));
+  }
+
+  /** Also removes the rows that it passes over. A sale that no longer needs printing will never need it again. */
+  private findNewest(rows: number[]) {
+    const found = [];
+    while (rows.length > 0 && found.length < LISTED_MAX) {
+      const sale = this.engine.tickets.sales.at(rows.pop()!);
+      if (needsPrinting(sale)) found.push(sale);
+    }
+    rows.push(...found.map(({ row }) => row).reverse());
+    return found;
+  }
+
+  private catchUp(): void {
+    const { tickets } = this.engine;
+    const { sales } = tickets;
+    // A snapshot from another kiosk replaces the whole state.
+    if (tickets !== this.indexed) {
+      this.indexed = tickets;
+      this.rows.clear();
+      this.nextRow = Math.max(sales.first, sales.count - LOOK_BACK_SALES);
+    }
+    for (; this.nextRow < sales.count; this.nextRow += 1) {
+      const kiosk = sales.kioskIfUnprinted(this.nextRow);
+      if (kiosk === null) continue;
+      if (!this.rows.has(kiosk)) this.rows.set(kiosk, []);
+      this.rows.get(kiosk)!.push(this.nextRow);
+    }
+  }
+}

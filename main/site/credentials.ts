@@ -1,0 +1,88 @@
+import path from 'node:path';
+import type { CertificateView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
+import { EXPIRY_WARNING_MS } from '../../shared/constants';
+import { type Said, said } from '../../shared/i18n/messages';
+import { BUNDLE_FILES, type Bundle, beginOf, bundleFolder, expiryOf, loadBundle } from './load';
+import { renewal } from './remedies';
+import { Watched } from './watched';
+
+/** How often the log warns about a certificate that expires soon. */
+const TOLD_AGAIN_MS = 24 * 60 * 60 * 1000;
+
+export interface CredentialsOptions {
+  readonly sitePath: string;
+  readonly kiosk: KioskId;
+  readonly uid: string;
+  /** Wall clock, ms since 1970. */
+  readonly now: () => number;
+  readonly log: (line: string) => void;
+}
+
+/** The kiosk's key and certificate: watches their dates, and loads renewed ones. */
+export class Credentials {
+  private toldAt = Number.NEGATIVE_INFINITY;
+
+  private readonly files: Watched;
+  private beginsAt: number;
+  private expiresAt: number;
+
+  constructor(
+    private readonly options: CredentialsOptions,
+    private current: Bundle,
+  ) {
+    this.beginsAt = beginOf(current);
+    this.expiresAt = expiryOf(current);
+    const folder = bundleFolder(path.dirname(options.sitePath), options.kiosk);
+    this.files = new Watched(Object.values(BUNDLE_FILES).map((name) => path.join(folder, name)));
+  }
+
+  get bundle(): Bundle {
+    return this.current;
+  }
+
+  /** The certificate is not valid yet, so this machine's clock is wrong. */
+  get early(): boolean {
+    return this.options.now() < this.beginsAt;
+  }
+
+  /** Why no other kiosk links with this one: its certificate is not valid now. Null if it is. */
+  get hindrance(): Said | null {
+    const { kiosk, now } = this.options;
+    if (!this.early && now() < this.expiresAt) return null;
+    return said('not_valid_now', kiosk, new Date(now()).toISOString().slice(0, 10));
+  }
+
+  get view(): CertificateView {
+    const { expiresAt } = this;
+    const left = expiresAt - this.options.now();
+    return { expiresAt, state: left <= 0 ? 'expired' : left < EXPIRY_WARNING_MS ? 'soon' : 'good' };
+  }
+
+  /** Returns a renewed bundle, or null. Invalid and half-copied files are ignored. */
+  async renewed(): Promise<Bundle | null> {
+    const { sitePath, kiosk, uid, log } = this.options;
+    this.warn();
+    if (!(await this.files.changed())) return null;
+    const loaded = await loadBundle(path.dirname(sitePath), kiosk, uid);
+    if (loaded.ok && (loaded.value.cert !== this.current.cert || loaded.value.ca !== this.current.ca)) {
+      this.current = loaded.value;
+      this.beginsAt = beginOf(loaded.value);
+      this.expiresAt = expiryOf(loaded.value);
+      this.toldAt = Number.NEGATIVE_INFINITY;
+      log(`the certificate of kiosk ${kiosk} was renewed: it is good until ${new Date(this.view.expiresAt).toISOString()}`);
+      return loaded.value;
+    }
+    return null;
+  }
+
+  private warn(): void {
+    const { kiosk, now, log } = this.options;
+    const { state, expiresAt } = this.view;
+    if (state === 'good' || now() - this.toldAt < TOLD_AGAIN_MS) return;
+    this.toldAt = now();
+    log(
+      `the certificate of kiosk ${kiosk} ${state === 'soon' ? 'expires' : 'expired'} on ${new Date(expiresAt).toISOString().slice(0, 10)}, and no kiosk links with it after that: renew it ${renewal(kiosk)}`,
+    );
+  }
+}

@@ -1,0 +1,198 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { z } from 'zod';
+import { PROVISIONING_MAX_LENGTH } from '../../shared/api/assistant';
+import { settingsSchema } from '../../shared/api/settings';
+import { type KioskId, kioskIdSchema } from '../../shared/ballot';
+import { portSchema, type SiteFile, siteIdSchema } from '../../shared/domain/site';
+import { said } from '../../shared/i18n/messages';
+import { makeFolder, writeDurably } from '../storage/files';
+import { fromCaller, homeFolder, installationFile, installedSiteFile } from './folders';
+import { type Loaded, loadSite, refused } from './load';
+import { installProvisioning, openProvisioning, type Provisioning } from './provisioning';
+
+/** How this machine was set up for this user: the kiosk to start if no other is named. */
+const installationSchema = z.object({
+  version: z.literal(1),
+  site: siteIdSchema,
+  kiosk: kioskIdSchema,
+  /** Full screen with locked keys; leaving takes a manager's PIN. */
+  kioskMode: z.boolean(),
+  startAtLogin: z.boolean(),
+  language: settingsSchema.shape.language,
+  /** Older programs did not write it. */
+  printsAtOnce: z.boolean().default(false),
+  /** Where metrics are served; null for nowhere. */
+  metrics: z.strictObject({ host: z.string(), port: portSchema }).nullable(),
+});
+export type Installation = z.infer<typeof installationSchema>;
+
+export type InstallationChoices = Pick<Installation, 'kioskMode' | 'startAtLogin' | 'language' | 'printsAtOnce'>;
+
+/** An unattended setup. Relative paths start from the folder of this file. */
+const unattendedSchema = z.strictObject({
+  provisioning: z.string().min(1),
+  codeFile: z.string().min(1),
+  language: settingsSchema.shape.language.default(null),
+  kioskMode: z.boolean().default(true),
+  startAtLogin: z.boolean().default(true),
+  printsAtOnce: z.boolean().default(true),
+});
+
+/** Where that file is. */
+const UNATTENDED_FILE =
+  process.platform === 'win32'
+    ? path.join(process.env.PROGRAMDATA ?? 'C:\\ProgramData', 'quorum-kiosk', 'unattended.json')
+    : '/etc/quorum-kiosk/unattended.json';
+
+const FILE_MODE = 0o600;
+const FOLDER_MODE = 0o700;
+
+/** How this machine was set up; null if it was not. */
+export async function readInstallation(home: string = homeFolder()): Promise<Loaded<Installation | null>> {
+  const file = installationFile(home);
+  const text = await readText(file);
+  if (!text.ok) return text;
+  if (text.value === null) return { ok: true, value: null };
+  const parsed = parse(installationSchema, text.value);
+  if (parsed !== null) return { ok: true, value: parsed };
+  return refused(`${file} is damaged: remove it to set this kiosk up again; its data stay`);
+}
+
+/** Makes this machine the kiosk of an opened provisioning file. */
+export async function install(
+  provisioning: Provisioning,
+  choices: InstallationChoices,
+  home: string = homeFolder(),
+): Promise<Loaded<Installation>> {
+  const { site, kiosk } = provisioning;
+  const placed = await installProvisioning(provisioning, path.join(home, site.site));
+  if (!placed.ok) return placed;
+  const before = await readInstallation(home);
+  const metrics = before.ok && isOf(before.value, provisioning) ? before.value.metrics : null;
+  const installation: Installation = { version: 1, site: site.site, kiosk, ...choices, metrics };
+  await makeFolder(home, FOLDER_MODE);
+  await writeInstallation(installation, home);
+  return { ok: true, value: installation };
+}
+
+/** Changes take effect at the next start. */
+export async function writeInstallation(installation: Installation, home: string = homeFolder()): Promise<void> {
+  await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
+}
+
+function isOf(before: Installation | null, { site, kiosk }: Provisioning): before is Installation {
+  return before?.site === site.site && before.kiosk === kiosk;
+}
+
+/** The files and choices of an unattended setup. */
+export interface UnattendedSource {
+  readonly provisioning: string;
+  readonly codeFile: string;
+  readonly choices: InstallationChoices;
+}
+
+/**
+ * Looks for an unattended setup: `--provision FILE --code-file FILE`, or the operator's file. Null if there is none and somebody
+ * has to be asked.
+ */
+export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Loaded<UnattendedSource | null>> {
+  const option = (name: string) => {
+    const at = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
+    if (at < 0) return null;
+    const word = args[at]!;
+    return word === name ? (args[at + 1] ?? '') : word.slice(name.length + 1);
+  };
+  const provision = option('--provision');
+  const codeFile = option('--code-file');
+  if (provision !== null || codeFile !== null) {
+    if (!provision || !codeFile) return refused('--provision FILE and --code-file FILE belong together: name both files');
+    const choices = {
+      kioskMode: args.includes('--kiosk-mode'),
+      startAtLogin: args.includes('--start-at-login'),
+      language: null,
+      printsAtOnce: args.includes('--print-at-once'),
+    };
+    return { ok: true, value: { provisioning: fromCaller(provision), codeFile: fromCaller(codeFile), choices } };
+  }
+  const text = await readText(file);
+  if (!text.ok) return text;
+  if (text.value === null) return { ok: true, value: null };
+  const setup = parse(unattendedSchema, text.value);
+  if (setup === null)
+    return refused(
+      `${file} is invalid. It should hold {"provisioning": FILE, "codeFile": FILE} and, if wanted, "language", "kioskMode", "startAtLogin", "printsAtOnce"`,
+    );
+  const { provisioning, codeFile: code, ...choices } = setup;
+  const from = (name: string) => path.resolve(path.dirname(file), name);
+  return {
+    ok: true,
+    value: { provisioning: from(provisioning), codeFile: from(code), choices },
+  };
+}
+
+/** The site that this installer was built for (`npm run dist -- --site`); null for any. */
+export async function packedSite(resources: string | undefined = process.resourcesPath): Promise<SiteFile | null> {
+  if (resources === undefined) return null;
+  const loaded = await loadSite(path.join(resources, 'site', 'site.json'));
+  return loaded.ok ? loaded.value : null;
+}
+
+/** Opens a provisioning file with its code. Refuses one of another site than this installer was built for. */
+export async function openOwn(text: string, code: string, packed: SiteFile | null): Promise<Loaded<Provisioning>> {
+  const opened = await openProvisioning(text, code);
+  if (!opened.ok || packed === null || opened.value.site.uid === packed.uid) return opened;
+  return refused(said('packed_for_other_site', opened.value.site.site, packed.site));
+}
+
+/** Runs an unattended setup. */
+export async function installUnattended(
+  { provisioning, codeFile, choices }: UnattendedSource,
+  home?: string,
+  resources?: string,
+): Promise<Loaded<Installation>> {
+  const [text, code] = [await readText(provisioning), await readText(codeFile)];
+  if (!text.ok) return text;
+  if (!code.ok) return code;
+  if (text.value === null) return refused(`there is no provisioning file ${provisioning}`);
+  if (code.value === null) return refused(`there is no file ${codeFile} with the code of the provisioning file`);
+  const opened = await openOwn(text.value, code.value.split('\n')[0] ?? '', await packedSite(resources));
+  if (!opened.ok) return opened;
+  const before = await readInstallation(home);
+  return install(opened.value, before.ok ? renewed(before.value, opened.value, choices) : choices, home);
+}
+
+/** A new provisioning file for the same kiosk keeps the earlier choices, except those given again. */
+function renewed(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
+  if (!isOf(before, provisioning)) return choices;
+  return {
+    kioskMode: choices.kioskMode || before.kioskMode,
+    startAtLogin: choices.startAtLogin || before.startAtLogin,
+    language: choices.language ?? before.language,
+    printsAtOnce: choices.printsAtOnce || before.printsAtOnce,
+  };
+}
+
+/** The arguments for starting the installed kiosk. */
+export function kioskOf({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
+  return { kiosk, sitePath: installedSiteFile(site, home) };
+}
+
+async function readText(file: string): Promise<Loaded<string | null>> {
+  try {
+    const text = await readFile(file, 'utf8');
+    return text.length > PROVISIONING_MAX_LENGTH ? refused(`${file} is too long: it is the wrong file`) : { ok: true, value: text };
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return { ok: true, value: null };
+    return refused(`${file} can't be read (${code ?? String(error)}): give this user the right to read it`);
+  }
+}
+
+function parse<T>(schema: z.ZodType<T>, text: string): T | null {
+  try {
+    return schema.safeParse(JSON.parse(text)).data ?? null;
+  } catch {
+    return null;
+  }
+}

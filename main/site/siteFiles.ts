@@ -1,0 +1,132 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { KioskId } from '../../shared/ballot';
+import type { KioskSpec, SiteFile } from '../../shared/domain/site';
+import { withTimeout } from '../../shared/timeout';
+import type { TicketKey } from '../signing/code';
+import { Credentials } from './credentials';
+import { type Bundle, findKiosk, type Loaded, loadBundle, loadSite, parseSiteText } from './load';
+import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
+import { Watched } from './watched';
+
+/** `add_kiosk` waits at most this long for the site file. */
+const SITE_FILE_MS = 2_000;
+
+export interface Files {
+  readonly site: SiteFile;
+  readonly self: KioskSpec;
+  readonly bundle: Bundle;
+  /** Without a key the kiosk sells but can't print tickets. */
+  readonly ticketKey: Loaded<TicketKey>;
+}
+
+/** Reads the site file, and the certificate and keys beside it. */
+export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Loaded<Files>> {
+  const site = await loadSite(sitePath);
+  if (!site.ok) return site;
+  const self = findKiosk(site.value, sitePath, kiosk);
+  if (!self.ok) return self;
+  const folder = path.dirname(sitePath);
+  const [bundle, ticketKey] = await Promise.all([
+    // Dates are not checked: the machine's clock may be set later, by the network.
+    loadBundle(folder, kiosk, site.value.uid, null),
+    loadTicketKey(folder, kiosk, site.value.uid),
+  ]);
+  if (!bundle.ok) return bundle;
+  return { ok: true, value: { site: site.value, self: self.value, bundle: bundle.value, ticketKey } };
+}
+
+export interface SiteFilesPorts {
+  /** The kiosk's certificate was renewed. */
+  readonly onRenewed: (bundle: Bundle) => void;
+  /** The site file revokes more certificates. */
+  readonly onRevoked: () => void;
+  readonly onSite: (site: SiteFile) => void;
+  readonly log: (line: string) => void;
+}
+
+/** The site file, the kiosk's certificate and its ticket keys. Changes are loaded while the kiosk runs. */
+export class SiteFiles {
+  readonly credentials: Credentials;
+  private readonly siteChanges: Watched;
+  private readonly keyChanges: Watched;
+  private isReviewing = false;
+  private latestRead = 0;
+  private appliedRead = 0;
+  private refreshing: Promise<void> | null = null;
+
+  constructor(
+    private readonly sitePath: string,
+    private files: Files,
+    private readonly ports: SiteFilesPorts,
+  ) {
+    const { self, site, bundle } = files;
+    this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: ports.log }, bundle);
+    this.siteChanges = new Watched([sitePath]);
+    this.keyChanges = new Watched(ticketKeyFiles(path.dirname(sitePath), self.id));
+  }
+
+  get site(): SiteFile {
+    return this.files.site;
+  }
+
+  get ticketKey(): Loaded<TicketKey> {
+    return this.files.ticketKey;
+  }
+
+  /** Whether the site file revokes the certificate with this serial number. */
+  isRevoked(serial: string): boolean {
+    return this.site.revoked?.includes(serial) === true;
+  }
+
+  /** Reads changed files. Called regularly. */
+  async review(): Promise<void> {
+    // On a disk that hangs, each further call would take more of the threads that the journal needs.
+    if (this.isReviewing) return;
+    this.isReviewing = true;
+    await this.readChanges().finally(() => {
+      this.isReviewing = false;
+    });
+  }
+
+  private async readChanges(): Promise<void> {
+    const renewed = await this.credentials.renewed();
+    if (renewed !== null) this.ports.onRenewed(renewed);
+    if (await this.siteChanges.changed()) await this.readSite();
+    if (await this.keyChanges.changed()) await this.refreshKeys();
+  }
+
+  /** Reads the site file now, and waits at most SITE_FILE_MS for it. Concurrent calls share one read. */
+  async refreshSite(): Promise<void> {
+    this.refreshing ??= this.readSite().finally(() => {
+      this.refreshing = null;
+    });
+    await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.ports.log(error.message));
+  }
+
+  /** An unreadable, invalid or half-copied file is ignored. */
+  private async readSite(): Promise<void> {
+    const read = ++this.latestRead;
+    const loaded = parseSiteText(this.sitePath, await readFile(this.sitePath, 'utf8').catch(() => ''));
+    // A slow read must not undo a later one, which may have revoked a certificate.
+    if (read < this.appliedRead) return;
+    this.appliedRead = read;
+    if (!loaded.ok || loaded.value.uid !== this.site.uid) return;
+    const before = this.site.revoked ?? [];
+    const site = loaded.value;
+    this.files = { ...this.files, site };
+    const revoked = (site.revoked ?? []).filter((serial) => !before.includes(serial));
+    if (revoked.length > 0) {
+      this.ports.log(`the site file revokes ${revoked.join(', ')}: all links are renewed without it`);
+      this.ports.onRevoked();
+    }
+    this.ports.onSite(site);
+  }
+
+  private async refreshKeys(): Promise<void> {
+    const ticketKey = await loadTicketKey(path.dirname(this.sitePath), this.files.self.id, this.site.uid);
+    if (!ticketKey.ok) return;
+    this.files = { ...this.files, ticketKey };
+    this.ports.log(`the keys for tickets have changed; valid keys: ${ticketKey.value.publicKeys.length}`);
+  }
+}

@@ -1,0 +1,105 @@
+import http from 'node:http';
+import { afterEach, describe, expect, it } from 'vitest';
+import { freePorts } from '../../scripts/ports.mjs';
+import type { Answer } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { Meter } from './meter';
+import { type Metrics, startMetrics } from './metrics';
+import { readMetricsAddress } from './metricsAddress';
+
+const open: Metrics[] = [];
+afterEach(() => Promise.all(open.splice(0).map((metrics) => metrics.close())));
+
+const VIEW = {
+  kiosk: { id: 2, name: 'Two' },
+  site: { id: 'cam"pus\\', place: '', currency: 'USD', timeZone: 'UTC' },
+  connection: 'selling',
+  role: 'leader',
+  reached: 2,
+  memberCount: 3,
+  events: [{ id: 'match', sold: 4, remaining: 96 }],
+  kiosks: [
+    { id: 1, self: false, linked: true, lag: 3 },
+    { id: 2, self: true, linked: true, lag: 0 },
+    { id: 3, self: false, linked: false, lag: null },
+  ],
+  applied: 17,
+  runtime: 'node 20',
+  appVersion: '0.1.0',
+  pending: [],
+  generation: 1,
+  certificate: { expiresAt: 1_800_000_000_000, state: 'good' },
+  problem: null,
+} as unknown as KioskView;
+
+function get(port: number, path: string, method = 'GET'): Promise<{ status: number; type: string; body: string }> {
+  return new Promise((resolve, reject) => {
+    const request = http.request({ host: '127.0.0.1', port, path, method, agent: false }, (response) => {
+      let body = '';
+      response.setEncoding('utf8').on('data', (text: string) => {
+        body += text;
+      });
+      response.on('end', () => resolve({ status: response.statusCode!, type: String(response.headers['content-type']), body }));
+    });
+    request.on('error', reject).end();
+  });
+}
+
+describe('metrics', () => {
+  it("have Prometheus' text format: each family is described once, and labels are escaped", () => {
+    const meter = new Meter(1_790_000_000_000);
+    meter.answered({ ok: true, op: 'buy' } as Answer, 4);
+    meter.answered({ ok: true, op: 'buy' } as Answer, 700);
+    meter.answered({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
+    const text = meter.text(VIEW, 1_000_000);
+    const families = [...text.matchAll(/^# TYPE (\S+) (gauge|counter|histogram)$/gm)].map(([, name]) => name);
+    expect(new Set(families).size).toBe(families.length);
+    for (const line of text.trimEnd().split('\n'))
+      if (!line.startsWith('#')) expect(line).toMatch(/^quorum_kiosk_[a-z_]+(\{([a-z]+="(\\.|[^"\\])*",?)+\})? -?[0-9.e+]+$/);
+    expect(text).toContain('quorum_kiosk_info{kiosk="2",site="cam\\"pus\\\\",version="0.1.0",runtime="node 20"} 1\n');
+    expect(text).toContain('quorum_kiosk_requests_total{op="buy",outcome="sold_out"} 1\n');
+    expect(text).toContain('quorum_kiosk_sale_seconds_bucket{le="0.005"} 1\n');
+    expect(text).toContain('quorum_kiosk_sale_seconds_bucket{le="+Inf"} 2\n');
+    expect(text).toContain('quorum_kiosk_sale_seconds_sum 0.704\n');
+    expect(text).toContain('quorum_kiosk_peer_lag_slots{peer="1"} 3\n');
+    expect(text).not.toContain('peer="2"');
+    expect(text).toContain('quorum_kiosk_certificate_expiry_timestamp_seconds 1800000000\n');
+  });
+
+  it('are only served to this machine by default, and nothing else is served', { timeout: 30_000 }, async () => {
+    const [port = 0] = await freePorts(1);
+    expect(readMetricsAddress(String(port))).toEqual({ host: '127.0.0.1', port });
+    const lines: string[] = [];
+    const start = async (text: string) => {
+      const metrics = await startMetrics(
+        { host: '127.0.0.1', port },
+        () => text,
+        (line) => lines.push(line),
+      );
+      open.push(metrics);
+      return metrics;
+    };
+    const first = await start('a 1\n');
+    expect(lines).toEqual([]);
+    expect(await get(port, '/metrics')).toEqual({ status: 200, type: 'text/plain; version=0.0.4; charset=utf-8', body: 'a 1\n' });
+    expect(await get(port, '/')).toMatchObject({ status: 404, body: '' });
+    expect(await get(port, '/metrics', 'POST')).toMatchObject({ status: 404 });
+    // A used port is reported once, and taken when it is free.
+    await start('b 2\n');
+    await first.close();
+    await expect.poll(() => get(port, '/metrics').catch(() => null), { timeout: 20_000 }).toMatchObject({ body: 'b 2\n' });
+    expect(lines).toEqual([expect.stringMatching(/can't be served at 127\.0\.0\.1:\d+ \(EADDRINUSE\)/)]);
+  });
+
+  it.each([
+    ['0.0.0.0:9100', { host: '0.0.0.0', port: 9100 }],
+    ['[::1]:9100', { host: '::1', port: 9100 }],
+    ['kiosk.local:1', { host: 'kiosk.local', port: 1 }],
+    ['0', null],
+    ['70000', null],
+    ['host:', null],
+    ['a b:1', null],
+  ])('address %s', (text, address) => {
+    expect(readMetricsAddress(text)).toEqual(address);
+  });
+});

@@ -1,0 +1,50 @@
+import { once } from 'node:events';
+import http from 'node:http';
+import net from 'node:net';
+import { UPKEEP_MS } from '../kiosk/timing';
+import type { MetricsAddress } from './metricsAddress';
+
+/** A scraper needs one or two connections. */
+const CONNECTIONS_MAX = 8;
+const TIMEOUT_MS = 5_000;
+const HEAD_BYTES = 4_096;
+
+export interface Metrics {
+  close(): Promise<void>;
+}
+
+/**
+ * Serves `GET /metrics` and nothing else. It has no secrets and changes nothing. If the address is not available, the kiosk runs
+ * without metrics and keeps trying.
+ * @param text makes the page for each request
+ */
+export async function startMetrics({ host, port }: MetricsAddress, text: () => string, log: (line: string) => void): Promise<Metrics> {
+  const server = http.createServer(
+    { maxHeaderSize: HEAD_BYTES, headersTimeout: TIMEOUT_MS, requestTimeout: TIMEOUT_MS },
+    (request, response) => {
+      const right = request.method === 'GET' && request.url?.split('?')[0] === '/metrics';
+      if (!right) response.writeHead(404, { connection: 'close' }).end();
+      else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text());
+    },
+  );
+  server.maxConnections = CONNECTIONS_MAX;
+  server.on('clientError', (_error, socket) => socket.destroy());
+  let retry: NodeJS.Timeout | undefined;
+  server.on('error', (error: NodeJS.ErrnoException) => {
+    const where = net.isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
+    if (retry === undefined)
+      log(`metrics can't be served at ${where} (${error.code ?? String(error)}): name a free port of this machine with --metrics`);
+    retry = setTimeout(() => server.listen(port, host), UPKEEP_MS);
+  });
+  server.listen(port, host);
+  // The error was logged above.
+  await once(server, 'listening').catch(() => {});
+  return {
+    close: () =>
+      new Promise((resolve) => {
+        clearTimeout(retry);
+        server.close(() => resolve());
+        server.closeAllConnections();
+      }),
+  };
+}

@@ -1,0 +1,44 @@
+import type { SaleView } from '../../shared/api/service';
+import { isOver } from '../../shared/domain/eventTimes';
+import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
+import { type Said, said } from '../../shared/i18n/messages';
+import { saidOfNote } from '../../shared/i18n/reserveText';
+import type { Identity } from '../paxos';
+import { numbersOfReserve, type Tickets } from '../tickets';
+
+/** An alarm ends when its remedy is carried out, or after this time. For a ticket sold twice, the event must also be over. */
+const ALARM_MS = 24 * 60 * 60 * 1_000;
+
+/** The reserves that have numbers, by kiosk. @param running this kiosk, and those that are linked with it */
+export function reserveViews(tickets: Tickets, running: readonly Identity[]): readonly ReserveView[] {
+  const views = tickets.reserves.all.map((reserve): ReserveView => {
+    const { id, kiosk, incarnation, since, state } = reserve;
+    const isLost = !tickets.isMember(incarnation) || running.some((other) => other.kiosk === kiosk && other.incarnation !== incarnation);
+    return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: numbersOfReserve(reserve) };
+  });
+  return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
+}
+
+/** What somebody still has to do about reserves and their sales. */
+export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly Said[] {
+  return [
+    ...tickets.reserves.alarms.filter(({ note, at }) => isOpen(tickets, note, at)).map(({ note }) => saidOfNote(note)),
+    ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => said('reserve_lost', id, kiosk)),
+  ];
+}
+
+/** Tells the operator how this kiosk gets a reserve again after it has lost this one. Returns null if none is lost. */
+export function lostReserveWarning(reserve: Reserve | null): Said | null {
+  return reserve === null ? null : said(reserve.state === 'open' ? 'own_reserve_lost' : 'own_reserve_held_back', reserve.id);
+}
+
+function isOpen(tickets: Tickets, note: Note, at: number): boolean {
+  const { now, programme } = tickets;
+  const isRecent = now - at < ALARM_MS;
+  const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
+  if (note.kind === 'event_lost') return isRecent && sales().includes(null);
+  if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');
+  const isRefunded = ({ event, tickets: numbers, states }: SaleView['items'][number]) =>
+    event === note.event && states[numbers.indexOf(note.number)] === 'void';
+  return (isRecent || !isOver(programme.get(note.event)!.spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
+}

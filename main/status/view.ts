@@ -1,0 +1,165 @@
+import type { EventState } from '../../shared/api/responses';
+import type { CertificateView, Connection, KioskOnScreen, KioskView, NotSelling } from '../../shared/api/service';
+import type { SessionView } from '../../shared/api/session';
+import { formatBallot, type KioskId } from '../../shared/ballot';
+import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
+import { englishOf, notSellingText, type Said } from '../../shared/i18n/messages';
+import type { Member } from '../../shared/log/values';
+import { APP_VERSION } from '../../shared/version';
+import type { Addresses } from '../mesh/addresses';
+import type { ReplicaView } from '../paxos';
+import type { ChosenPrinters } from './chosenPrinters';
+import { RUNTIME } from './runtime';
+
+/** The time since a peer was heard is shown in seconds, then minutes, so that the screen of a quiet site rarely changes. */
+const SECOND_MS = 1_000;
+const MINUTE_MS = 60_000;
+
+export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve'> {
+  readonly replica: ReplicaView;
+  readonly site: SiteFile;
+  readonly locality: Locality;
+  readonly self: KioskSpec;
+  readonly events: readonly EventState[];
+  readonly addresses: Addresses;
+  readonly printers: Pick<ChosenPrinters, 'of'>;
+  /** Time since an unlinked kiosk was last heard; null for never. */
+  readonly awayMs: (kiosk: KioskId) => number | null;
+  readonly problem: Said | null;
+  /** The kiosk has just started and has not been able to sell yet. */
+  readonly starting: boolean;
+  readonly desk: SessionView;
+  /** Others say that this kiosk was removed from the site. */
+  readonly saidRemovedFrom: number | null;
+  readonly certificate: CertificateView;
+  /** Why this kiosk can't reach the others, if known. */
+  readonly hindrance: Said | null;
+  /** This machine's clock is known to be wrong. */
+  readonly early: boolean;
+  readonly warnings: readonly Said[];
+}
+
+/** Everything on the screen, without the version number. */
+export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
+  const { replica, site, locality, self, events, problem } = sources;
+  const reached = reachedMembers(replica, self.id);
+  const connection = connectionOf(sources, reached);
+  const why = connection === 'selling' ? null : whyNot(sources, reached);
+  return {
+    kiosk: { id: self.id, name: self.name },
+    site: { id: site.site, ...locality },
+    connection,
+    reason: why === null ? null : notSellingText(why, self.id),
+    why,
+    role: problem === null ? roleOf(sources) : 'faulty',
+    leader: problem === null ? replica.leader : null,
+    ballot: formatBallot(replica.ballot),
+    reached: reached.length,
+    memberCount: replica.members.length,
+    events,
+    kiosks: kiosksOf(sources),
+    desk: sources.desk,
+    applied: replica.applied,
+    runtime: RUNTIME,
+    appVersion: APP_VERSION,
+    clockOffMs: Math.round(replica.clockOffMs / MINUTE_MS) * MINUTE_MS,
+    pending: replica.pending.map((command) => ({
+      requestId: command.requestId,
+      op: command.op,
+      at: command.at,
+      target: command.op === 'cancel' ? command.target : null,
+    })),
+    lostData: replica.lostData,
+    generation: replica.generation,
+    certificate: sources.certificate,
+    problem: problem === null ? null : englishOf(problem),
+    warnings: sources.warnings,
+    reserves: sources.reserves,
+    reserve: sources.reserve,
+  };
+}
+
+function roleOf({ replica, saidRemovedFrom }: ViewSources): KioskView['role'] {
+  return saidRemovedFrom === null ? replica.role : 'removed';
+}
+
+function reachedMembers(replica: ReplicaView, self: number): readonly number[] {
+  const heard = ({ kiosk, incarnation }: Member) =>
+    replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
+  return replica.members.filter((member) => member.kiosk === self || heard(member)).map(({ kiosk }) => kiosk);
+}
+
+/** @param reached the members reached, this kiosk included if it is one */
+export function connectionOf(
+  {
+    replica,
+    self,
+    problem,
+    starting,
+    saidRemovedFrom,
+    early,
+  }: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'saidRemovedFrom' | 'early'>,
+  reached: readonly number[],
+): Connection {
+  if (problem !== null) return 'cut_off';
+  if (replica.selling && replica.role !== 'removed' && !early) return 'selling';
+  // Say at once what is certain: founders that disagree, or a removed kiosk.
+  const sure = replica.role === 'removed' || saidRemovedFrom !== null || replica.waiting?.kind === 'disagreement';
+  if (starting && !sure) return 'starting';
+  const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
+  return others.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
+}
+
+function whyNot({ replica, problem, saidRemovedFrom, hindrance, early }: ViewSources, reached: readonly number[]): NotSelling {
+  if (problem !== null) return { kind: 'problem', said: problem };
+  const isCutOff = early || (!replica.majority && replica.waiting?.kind !== 'disagreement');
+  if (hindrance !== null && isCutOff) return { kind: 'hindrance', said: hindrance };
+  const slot = saidRemovedFrom ?? replica.removedFrom;
+  // A new machine with the id of a removed kiosk would otherwise wait for a site that is already open.
+  if (slot !== null && replica.waiting?.kind !== 'disagreement') return { kind: 'removed', slot };
+  if (replica.waiting !== null) return replica.waiting;
+  if (replica.fetching !== null) return { kind: 'fetching', ...replica.fetching };
+  return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
+}
+
+function kiosksOf({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskOnScreen[] {
+  const furthest = Math.max(replica.chosen, ...replica.peers.map(({ chosen }) => chosen));
+  return addresses.all().map(({ kiosk, name, host, port }) => {
+    const peer = replica.peers.find((other) => other.kiosk === kiosk);
+    const answering = peer?.reached ? peer : undefined;
+    const isSelf = kiosk === self.id;
+    const chosen = isSelf ? replica.chosen : peer?.chosen;
+    return {
+      id: kiosk,
+      name,
+      address: `${host}:${port}`,
+      standing: standingOf(replica, kiosk, isSelf, peer?.incarnation),
+      leader: replica.leader === kiosk,
+      self: isSelf,
+      linked: isSelf || peer !== undefined,
+      chosen: isSelf ? replica.chosen : (answering?.chosen ?? null),
+      lag: chosen === undefined ? null : furthest - chosen,
+      heardMs: isSelf ? 0 : inSteps(peer === undefined ? awayMs(kiosk) : peer.heardMs),
+      reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (answering?.reaches ?? null),
+      printer: printers.of(kiosk),
+    };
+  });
+}
+
+function inSteps(ms: number | null): number | null {
+  if (ms === null || !Number.isFinite(ms)) return null;
+  const step = ms < MINUTE_MS ? SECOND_MS : MINUTE_MS;
+  return Math.floor(ms / step) * step;
+}
+
+function standingOf(replica: ReplicaView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskOnScreen['standing'] {
+  const member = replica.members.find((other) => other.kiosk === kiosk);
+  if (isSelf) {
+    if (replica.role === 'removed') return 'removed';
+    if (replica.lostData) return 'lost';
+    return replica.role === 'learner' ? 'learner' : replica.inForce || member === undefined ? 'member' : 'joining';
+  }
+  if (member === undefined) return incarnation === undefined ? 'none' : 'learner';
+  if (incarnation !== undefined && incarnation !== member.incarnation) return 'lost';
+  return replica.inForce ? 'member' : 'joining';
+}

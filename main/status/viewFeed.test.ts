@@ -1,0 +1,50 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { KioskView } from '../../shared/api/service';
+import { FOLLOW_UP_VIEW_MS, VIEW_MS } from '../kiosk/timing';
+import { ViewFeed } from './viewFeed';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => vi.useRealTimers());
+
+/** Returns a feed that has published its first view and has been idle since. */
+function idleFeed() {
+  const state = { applied: 0 };
+  const build = vi.fn(() => state as KioskView);
+  const feed = new ViewFeed(build);
+  const listener = vi.fn();
+  feed.subscribe(listener);
+  for (let round = 0; round < 2; round += 1) {
+    feed.changed();
+    vi.runAllTimers();
+  }
+  build.mockClear();
+  return { state, build, feed, listener };
+}
+
+it('publishes a view only if it differs from the last one', () => {
+  expect(idleFeed().listener.mock.calls).toEqual([[{ version: 1, applied: 0 }]]);
+});
+
+it('builds one view per interval, however many sales there are, and ends with the newest', () => {
+  const { state, build, feed, listener } = idleFeed();
+  while (state.applied < 4 * VIEW_MS) {
+    state.applied += 1;
+    feed.changed();
+    vi.advanceTimersByTime(1);
+  }
+  expect(build).toHaveBeenCalledTimes(4);
+  expect(listener).toHaveBeenLastCalledWith({ version: 5, applied: 4 * VIEW_MS });
+});
+
+it('publishes an urgent change at once, and the next change soon', () => {
+  const { state, feed, listener } = idleFeed();
+  feed.changed();
+  state.applied = 1;
+  feed.changedUrgently();
+  vi.advanceTimersByTime(1);
+  expect(listener).toHaveBeenLastCalledWith({ version: 2, applied: 1 });
+  state.applied = 2;
+  feed.changed();
+  vi.advanceTimersByTime(FOLLOW_UP_VIEW_MS);
+  expect(listener).toHaveBeenLastCalledWith({ version: 3, applied: 2 });
+});

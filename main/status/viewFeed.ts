@@ -1,0 +1,52 @@
+import { EventEmitter } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
+import type { KioskView } from '../../shared/api/service';
+import { FOLLOW_UP_VIEW_MS, VIEW_MS } from '../kiosk/timing';
+
+/** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
+export class ViewFeed {
+  private readonly changes = new EventEmitter<{ change: [KioskView] }>();
+  private timer: NodeJS.Timeout | undefined;
+  /** The time from the next change to its view. */
+  private delayMs = 0;
+  private published: unknown = null;
+  private version = 0;
+
+  constructor(private readonly build: () => Omit<KioskView, 'version'>) {}
+
+  /** The current view, which may be newer than the published one of the same version. */
+  get view(): KioskView {
+    return { version: this.version, ...this.build() };
+  }
+
+  /** Calls the listener with each view that differs from the one before. Returns a function that unsubscribes. */
+  subscribe(listener: (view: KioskView) => void): () => void {
+    this.changes.on('change', listener);
+    return () => this.changes.off('change', listener);
+  }
+
+  /** Reports that the view may have changed. */
+  changed(): void {
+    if (this.timer === undefined && this.changes.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
+  }
+
+  /** Reports a change that the clerk is waiting for. It is published at once, and the next one after `FOLLOW_UP_VIEW_MS`. */
+  changedUrgently(): void {
+    if (this.delayMs > 0) {
+      clearTimeout(this.timer);
+      this.timer = undefined;
+      this.delayMs = 0;
+    }
+    this.changed();
+  }
+
+  private publish(): void {
+    this.timer = undefined;
+    this.delayMs = this.delayMs === 0 ? FOLLOW_UP_VIEW_MS : VIEW_MS;
+    const view = this.build();
+    if (isDeepStrictEqual(view, this.published)) return;
+    this.published = structuredClone(view);
+    this.version += 1;
+    this.changes.emit('change', { version: this.version, ...view });
+  }
+}

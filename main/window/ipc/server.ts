@@ -1,0 +1,44 @@
+import type { BrowserWindow, WebFrameMain } from 'electron';
+import { CALL_CHANNEL, type IpcReply, UPDATE_CHANNEL, type Update } from '../../../shared/api/ipc';
+import type { Router } from '../../requests/router';
+import { ipcMain } from '../electron';
+import { isOwnPage } from '../pages';
+
+/** Connects the page of one window with a router. A window opens before its kiosk runs, so calls wait until their route is served. */
+export class IpcServer {
+  private router: Router | null = null;
+  private only: readonly unknown[] | undefined;
+  private readonly waiting: (() => void)[] = [];
+
+  constructor(private readonly window: BrowserWindow) {
+    // The kiosk's window takes over from the assistant's.
+    ipcMain.removeHandler(CALL_CHANNEL);
+    ipcMain.handle(CALL_CHANNEL, async ({ senderFrame }, name: unknown, argument: unknown): Promise<IpcReply> => {
+      if (this.isOwnFrame(senderFrame)) return this.call(name, argument);
+      // The texts belong to the kiosk's code, which is not loaded yet when the window opens.
+      const { said } = await import('../../../shared/i18n/messages');
+      return { ok: false, error: said('foreign_page') };
+    });
+  }
+
+  /** Passes calls to this router from now on. With `only`, calls of all other routes go on waiting. */
+  serve(router: Router, only?: readonly string[]): void {
+    this.router = router;
+    this.only = only;
+    for (const resume of this.waiting.splice(0)) resume();
+  }
+
+  send(route: string, update: Update): void {
+    if (!this.window.isDestroyed()) this.window.webContents.send(UPDATE_CHANNEL, route, update);
+  }
+
+  private async call(name: unknown, argument: unknown): Promise<IpcReply> {
+    while (this.router === null || this.only?.includes(name) === false) await new Promise<void>((resume) => this.waiting.push(resume));
+    return this.router(name, argument);
+  }
+
+  /** Whether a call comes from the page of this window itself, not from a frame inside it or from another window. */
+  private isOwnFrame(frame: WebFrameMain | null): boolean {
+    return frame !== null && !this.window.isDestroyed() && frame === this.window.webContents.mainFrame && isOwnPage(frame.url);
+  }
+}

@@ -1,0 +1,66 @@
+import type { WebContents } from 'electron';
+import { told } from '../../../shared/i18n/messages';
+import { withTimeout } from '../../../shared/timeout';
+import { BrowserWindow } from '../electron';
+import { killPage } from '../pageWatchdog';
+import { PAGE_PREFERENCES } from '../security';
+
+/** Time limit for starting the page ahead of its use. */
+const WARM_MS = 5_000;
+
+/** A hidden page without scripts, for printing. It is kept because starting one takes longer than a print. One user at a time. */
+export class HiddenPage {
+  private window: BrowserWindow | null = null;
+  private last: Promise<unknown> = Promise.resolve();
+
+  /**
+   * Runs the work when it is its turn, and resolves with the result. After any failure the page is destroyed, so that the work can do
+   * nothing more with it, and the next user gets a new one.
+   * @param limitMs counts from the start of the work
+   * @throws Error if the work fails or times out, or if the page crashes meanwhile
+   */
+  use<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
+    const done = this.last.then(() => this.run(work, limitMs));
+    this.last = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Starts the page's process, because it will be used soon. If that fails, the next user starts it. */
+  warm(): void {
+    this.use(loadBlank, WARM_MS).catch(() => undefined);
+  }
+
+  private async run<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
+    if (this.window?.isDestroyed() || this.window?.webContents.isCrashed()) this.discard();
+    this.window ??= new BrowserWindow({ show: false, webPreferences: { ...PAGE_PREFERENCES, javascript: false } });
+    const contents = this.window.webContents;
+    let onCrash = () => {};
+    const result = new Promise<T>((resolve, reject) => {
+      // Chromium must finish reporting the crash before the page is destroyed.
+      onCrash = () => setImmediate(reject, told('print_page_crashed'));
+      contents.once('render-process-gone', onCrash);
+      work(contents).then(resolve, (error) => setImmediate(reject, error));
+    });
+    try {
+      return await withTimeout(result, limitMs, 'the print page');
+    } catch (error) {
+      this.discard();
+      throw error;
+    } finally {
+      contents.off('render-process-gone', onCrash);
+    }
+  }
+
+  private discard(): void {
+    if (this.window?.isDestroyed() === false) {
+      killPage(this.window.webContents);
+      this.window.destroy();
+    }
+    this.window = null;
+  }
+}
+
+/** Loads an empty page once. Electron fails if a second load begins while the first one ends. */
+export async function loadBlank(contents: WebContents): Promise<void> {
+  if (contents.getURL() === '') await contents.loadURL('about:blank');
+}

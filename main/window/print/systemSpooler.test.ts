@@ -1,0 +1,177 @@
+import type { WebContents, WebContentsPrintOptions } from 'electron';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { withTimeout } from '../../../shared/timeout';
+import { pagesHtml } from './pageHtml';
+import { type PrintingPage, SystemSpooler } from './systemSpooler';
+
+/** What Electron does with a print: call back with this, throw, or never answer. */
+type Answer = readonly [boolean, string] | Error | 'hangs';
+
+/** A fake for Electron's page on a system without CUPS. It remembers all calls. */
+class FakePage implements PrintingPage {
+  readonly loaded: string[] = [];
+  readonly printed: WebContentsPrintOptions[] = [];
+  answer: Answer = [true, ''];
+  /** Null: the page never loads. */
+  loads: Error | null | 'at once' = 'at once';
+  printers: unknown[] | Error | 'hangs' = [];
+  asked = 0;
+  crash = () => {};
+
+  private readonly contents = {
+    loadURL: async (url: string) => {
+      this.loaded.push(Buffer.from(url.replace('data:text/html;base64,', ''), 'base64').toString());
+      if (this.loads === null) await new Promise(() => undefined);
+      if (this.loads instanceof Error) throw this.loads;
+    },
+    print: (options: WebContentsPrintOptions, done: (success: boolean, failureReason: string) => void) => {
+      this.printed.push(options);
+      if (this.answer instanceof Error) throw this.answer;
+      if (this.answer !== 'hangs') setTimeout(done, 1, ...this.answer);
+    },
+    getPrintersAsync: async () => {
+      this.asked += 1;
+      if (this.printers === 'hangs') await new Promise(() => undefined);
+      if (this.printers instanceof Error) throw this.printers;
+      return this.printers;
+    },
+  };
+
+  use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T> {
+    const crashed = new Promise<never>((_resolve, reject) => {
+      this.crash = () => reject(new Error('the print page crashed'));
+    });
+    return withTimeout(Promise.race([work(this.contents as unknown as WebContents), crashed]), limitMs, 'the print page');
+  }
+}
+
+let page: FakePage;
+let now: number;
+let defaultPrinter: string;
+let spooler: SystemSpooler;
+beforeEach(() => {
+  vi.useFakeTimers();
+  page = new FakePage();
+  now = 0;
+  defaultPrinter = 'Office';
+  spooler = new SystemSpooler(
+    page,
+    page,
+    () => now,
+    async () => defaultPrinter,
+  );
+});
+afterEach(() => {
+  expect(vi.getTimerCount()).toBe(0);
+  vi.useRealTimers();
+});
+
+const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heightMm: 127 });
+const job = { name: 'qk-1-a', printer: 'Thermal_80', paper: 'ticket', document: new TextEncoder().encode(html) } as const;
+
+async function submitted(given: Parameters<SystemSpooler['submit']>[0] = job) {
+  const answer = spooler.submit(given);
+  await vi.runAllTimersAsync();
+  return answer;
+}
+
+describe('printers of a system without CUPS', () => {
+  it("print without a dialog, by their system name, at the paper's size and without margins", async () => {
+    expect(await submitted()).toEqual({ kind: 'taken' });
+    // The system's own queue shows this name.
+    expect(page.loaded).toEqual([`<!doctype html><meta charset="utf-8"><title>qk-1-a</title>${html}`]);
+    expect(page.printed).toEqual([
+      {
+        silent: true,
+        deviceName: 'Thermal_80',
+        pageSize: { width: 80_000, height: 127_000 },
+        margins: { marginType: 'none' },
+        printBackground: true,
+        landscape: false,
+        copies: 1,
+      },
+    ]);
+    await submitted({ ...job, paper: 'a4' });
+    expect(page.printed[1]!.pageSize).toEqual({ width: 210_000, height: 297_000 });
+  });
+
+  it('count as refusing a page only if Electron found an error before it sent anything', async () => {
+    page.answer = [false, 'Invalid deviceName provided'];
+    expect(await submitted()).toEqual({ kind: 'refused', detail: 'Invalid deviceName provided' });
+    page.answer = new Error('pageSize is too small');
+    expect(await submitted()).toEqual({ kind: 'refused', detail: 'pageSize is too small' });
+    page.loads = new Error('ERR_ABORTED');
+    expect(await submitted()).toEqual({ kind: 'refused', detail: 'ERR_ABORTED' });
+    page.loads = 'at once';
+    // Half of the page may have been printed.
+    for (const reason of ['Print job failed', 'Print job canceled', 'words of a later version']) {
+      page.answer = [false, reason];
+      expect(await submitted()).toEqual({ kind: 'unclear' });
+    }
+  });
+
+  it("run into the timeout if they never answer, and the page's state is unknown", async () => {
+    page.answer = 'hangs';
+    const answer = spooler.submit(job);
+    await vi.advanceTimersByTimeAsync(59_999);
+    expect(await Promise.race([answer, 'waits'])).toBe('waits');
+    await vi.advanceTimersByTimeAsync(1);
+    expect(await answer).toEqual({ kind: 'unclear' });
+    // If the page never loaded, nothing was sent.
+    page.loads = null;
+    expect(await submitted()).toMatchObject({ kind: 'refused' });
+  });
+
+  it('may have printed if the page crashes during the print, so that the next print is a copy', async () => {
+    page.answer = 'hangs';
+    const answer = spooler.submit(job);
+    await vi.advanceTimersByTimeAsync(1);
+    page.crash();
+    expect(await answer).toEqual({ kind: 'unclear' });
+    expect(page.printed).toHaveLength(1);
+  });
+
+  it('have a new default within a minute after it was changed in Windows', async () => {
+    page.printers = [{ name: 'Thermal_80' }, { name: 'Office' }];
+    const isDefault = async () => (await spooler.printers())!.find((printer) => printer.isDefault)?.name;
+    expect(await isDefault()).toBe('Office');
+    defaultPrinter = 'Thermal_80';
+    now = 59_999;
+    expect(await isDefault()).toBe('Office');
+    now += 5_000;
+    expect(await isDefault()).toBe('Thermal_80');
+  });
+
+  it('are listed by name without their state, and the list is cached', async () => {
+    page.printers = [
+      { name: 'Thermal_80', displayName: 'Thermal 80', description: '', options: {} },
+      { name: 'Office', displayName: '', description: '', options: {} },
+    ];
+    const listed = [
+      { name: 'Thermal_80', label: 'Thermal 80', isDefault: false, state: 'untold', detail: null },
+      { name: 'Office', label: 'Office', isDefault: true, state: 'untold', detail: null },
+    ];
+    expect(await Promise.all([spooler.printers(), spooler.printers()])).toEqual([listed, listed]);
+    now = 4_999;
+    expect(await spooler.printers()).toEqual(listed);
+    expect(page.asked).toBe(1);
+    now = 5_000;
+    page.printers = [];
+    expect(await spooler.printers()).toEqual([]);
+    now = 10_000;
+    page.printers = new Error('the print service is stopped');
+    expect(await spooler.printers()).toBeNull();
+    page.printers = 'hangs';
+    const asked = spooler.printers();
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(await asked).toBeNull();
+  });
+
+  it("know no jobs, and can't cancel any", async () => {
+    expect(spooler.follows).toBe(false);
+    await submitted();
+    expect(await spooler.find()).toEqual(new Map());
+    await spooler.cancel();
+    expect(await spooler.find()).toEqual(new Map());
+  });
+});

@@ -1,0 +1,104 @@
+import path from 'node:path';
+import type { KioskArguments } from '../../kiosk/arguments';
+import { endLog, log } from '../../kiosk/failStop';
+import { printFolder, Records } from '../../printing/records';
+import { dataFolder, homeFolder } from '../../site/folders';
+import {
+  findUnattended,
+  type Installation,
+  installUnattended,
+  kioskOf,
+  readInstallation,
+  writeInstallation,
+} from '../../site/installation';
+import { type Loaded, loadSite } from '../../site/load';
+import { app } from '../electron';
+import { tellFailure } from '../failure';
+import { type KnownKiosk, titleOf } from '../firstKiosk';
+import { openWindow, refuse } from '../firstWindow';
+import { setStartAtLogin } from './startAtLogin';
+import { isSupervised } from './supervisor';
+
+/** Returns the kiosk of this machine, and sets the machine up if it is new. Null if there is none; then the process ends. */
+export async function findInstalledKiosk(
+  words: readonly string[],
+  unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
+): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
+  let installation = await setUpMachine(words, unnamed.dataPath);
+  if (installation === null) return null;
+  if (words.some((word) => /^--metrics\b/.test(word))) {
+    installation = { ...installation, metrics: unnamed.metrics };
+    await writeInstallation(installation);
+  }
+  await setStartAtLogin(installation.startAtLogin).catch((error: Error) =>
+    log(`the start at login could not be changed: ${error.message}`),
+  );
+  return { args: { ...unnamed, ...kioskOf(installation), metrics: installation.metrics }, installation };
+}
+
+/** Finds the installation, or makes it from a file or with the assistant. Null if there is none; then the process ends. */
+async function setUpMachine(words: readonly string[], dataPath: string | null): Promise<Installation | null> {
+  const found = await findInstallation(words);
+  if (found.ok) return found.value ?? askForInstallation(dataPath);
+  // Whoever typed the command reads stderr.
+  if (words.some(isProvisioning)) refuse(found.sentence);
+  else await waitForSetUp(words, found);
+  return null;
+}
+
+async function askForInstallation(dataPath: string | null): Promise<Installation | null> {
+  const { runAssistant } = await import('./firstStart');
+  const chosen = await runAssistant(log);
+  if (chosen === null) {
+    app.exit(0);
+    return null;
+  }
+  const { installation, printer } = chosen;
+  const data = dataPath ?? dataFolder(installation.site, installation.kiosk);
+  await new Records(printFolder(data), log)
+    .saveChoice({ printer, paper: 'ticket' })
+    .catch((error: Error) => log(`the printer could not be saved: ${error.message}`));
+  return installation;
+}
+
+function isProvisioning(word: string): boolean {
+  return word.startsWith('--provision');
+}
+
+/** Shows what is wrong with the files of the installation, and starts over later. */
+async function waitForSetUp(words: readonly string[], wrong: Loaded<Installation | null>): Promise<void> {
+  const folder = path.join(homeFolder(), 'assistant');
+  const first = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
+  if (first === null) return;
+  for (let found = wrong; !found.ok; found = await findInstallation(words)) await tellFailure(first, found.said);
+  endLog();
+  // systemd starts it again.
+  if (isSupervised()) return app.exit(1);
+  app.relaunch();
+  app.exit(0);
+}
+
+/** The installation, made now or earlier from a file; null if somebody has to be asked. */
+async function findInstallation(words: readonly string[]): Promise<Loaded<Installation | null>> {
+  const before = await readInstallation();
+  if (!before.ok) return before;
+  // The operator's standing file only sets up a new machine. The command line always counts.
+  if (before.value !== null && !words.some(isProvisioning)) return before;
+  const ordered = await findUnattended(words);
+  if (!ordered.ok) return ordered;
+  if (ordered.value === null) return { ok: true, value: null };
+  return installUnattended(ordered.value);
+}
+
+/** For a site file that `findKnown` could not read. An installed kiosk has a window even if its site file is invalid. */
+export async function knownWithCare(
+  { kiosk: id, sitePath, dataPath }: KioskArguments,
+  installed: Installation | null,
+): Promise<Loaded<KnownKiosk>> {
+  const loaded = await loadSite(sitePath);
+  if (!loaded.ok && installed === null) return loaded;
+  const site = loaded.ok ? loaded.value.site : installed!.site;
+  const name = loaded.ok ? loaded.value.kiosks.find((other) => other.id === id)?.name : undefined;
+  const locked = installed?.kioskMode === true;
+  return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: titleOf(id, name ?? '', site), locked } };
+}

@@ -1,0 +1,62 @@
+import { readdir, readFile, stat } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { type FoundFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
+import { Told } from '../../../shared/i18n/messages';
+import { withTimeout } from '../../../shared/timeout';
+import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../../site/provisioning';
+
+/** Most files read per USB stick. For more, there is the system's file dialog. */
+const FILES_MAX = 300;
+/** Time limit for reading a folder or a file on a drive. A network drive without its server never responds. */
+export const MEDIA_MS = 3_000;
+
+/** Folders where the system mounts USB sticks. */
+export function mediaFolders(platform: NodeJS.Platform = process.platform, user: string = os.userInfo().username): readonly string[] {
+  if (platform === 'darwin') return ['/Volumes'];
+  if (platform === 'win32') return [];
+  return [`/media/${user}`, `/run/media/${user}`, '/media', '/mnt'];
+}
+
+/** Drives on Windows, by letter. */
+function driveRoots(platform: NodeJS.Platform = process.platform): readonly string[] {
+  return platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];
+}
+
+/** The provisioning files on each USB stick, at the top or in a folder `provisioning`. Unreadable files are skipped. */
+export async function findProvisioningFiles(folders: readonly string[] = mediaFolders()): Promise<readonly FoundFile[]> {
+  const below = await Promise.all(folders.map(async (folder) => (await names(folder)).map((name) => path.join(folder, name))));
+  const roots = [...folders, ...below.flat(), ...driveRoots()];
+  const found = await Promise.all(roots.flatMap((root) => [filesIn(root), filesIn(path.join(root, 'provisioning'))]));
+  const distinct = new Map(found.flat().map((file) => [file.text, file]));
+  return [...distinct.values()].sort((a, b) => a.site.localeCompare(b.site) || a.kiosk - b.kiosk);
+}
+
+/** The kiosk that a provisioning file is for. @throws Told if it is not such a file */
+export function foundFile(text: string): FoundFile {
+  const header = readProvisioningHeader(text);
+  if (!header.ok) throw new Told(header.said);
+  const { site, kiosk, name } = header.value;
+  return { site, kiosk, name, text };
+}
+
+async function filesIn(folder: string): Promise<FoundFile[]> {
+  const files = (await names(folder)).filter((name) => name.endsWith(PROVISIONING_EXTENSION)).slice(0, FILES_MAX);
+  const read = await Promise.all(
+    files.map(async (name) => {
+      const file = path.join(folder, name);
+      try {
+        const found = await withTimeout(stat(file), MEDIA_MS, file);
+        if (!found.isFile() || found.size > PROVISIONING_MAX_LENGTH) return [];
+        return [foundFile(await withTimeout(readFile(file, 'utf8'), MEDIA_MS, file))];
+      } catch {
+        return [];
+      }
+    }),
+  );
+  return read.flat();
+}
+
+function names(folder: string): Promise<string[]> {
+  return withTimeout(readdir(folder), MEDIA_MS, folder).catch(() => []);
+}

@@ -1,0 +1,29 @@
+import type { Settings } from '../../shared/api/settings';
+import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { LANGUAGES, setLanguage } from '../messages';
+import { notify } from './call';
+import { cached, queryClient, useRoute } from './queries';
+
+/** Language, theme and lock of this window, and a function that saves one of them. */
+export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
+  return [useRoute('settings').data ?? DEFAULT_SETTINGS, change];
+}
+
+export function currentSettings(): Settings {
+  return cached('settings') ?? DEFAULT_SETTINGS;
+}
+
+function change(setting: Partial<Settings>): void {
+  queryClient.setQueryData(['settings'], { ...currentSettings(), ...setting });
+  applySettings();
+  notify('setSetting', setting);
+}
+
+/** Sets the page's language and theme. Until the settings are loaded, these are the machine's. */
+export function applySettings(): void {
+  const settings = currentSettings();
+  const language = settings.language ?? LANGUAGES.find((known) => navigator.language.startsWith(known)) ?? 'en';
+  document.documentElement.dataset.theme = settings.theme;
+  document.documentElement.lang = language;
+  setLanguage(language);
+}

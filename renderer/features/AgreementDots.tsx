@@ -1,0 +1,26 @@
+import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskId, Slot } from '../../shared/ballot';
+import { messages } from '../messages';
+import { agreementOf, isMember } from './standing';
+
+interface AgreementDotsProps {
+  readonly kiosks: readonly KioskOnScreen[];
+  readonly slot: Slot;
+  /** Kiosks that had the entry earlier. Their dots stay lit. */
+  readonly agreed?: readonly KioskId[];
+}
+
+/** A dot per member. It lights up when that kiosk reports that it has the entry of this slot, and fades when the kiosk is offline. */
+export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {
+  const dots = kiosks
+    .filter(isMember)
+    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : agreementOf(kiosk, slot) }));
+  const text = messages.kiosks.agreed(dots.filter(({ agreement }) => agreement === 'has').length, dots.length);
+  return (
+    <span className="agreement" role="img" aria-live="off" aria-label={text} title={text}>
+      {dots.map(({ id, agreement }) => (
+        <i key={id} data-kiosk={id} data-agreement={agreement} />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,81 @@
+import { type FormEvent, useRef, useState } from 'react';
+import type { PageRequest } from '../../shared/api/requests';
+import type { Answer } from '../../shared/api/responses';
+import type { Permission } from '../../shared/constants';
+import { send } from '../api/call';
+import { useRoute } from '../api/queries';
+import { PinField } from '../input/PinField';
+import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { type Fault, FaultLine, refusalFault } from '../ui/Fault';
+
+interface ApprovalDialogProps {
+  readonly request: PageRequest;
+  /** The permission of whoever may approve it. */
+  readonly needs: Permission;
+  /** Default: the text for a clerk without permission. */
+  readonly words?: { readonly title: string; readonly text: string; readonly allow: string };
+  /** The answer, or null if nobody approved it. */
+  readonly onEnd: (answer: Answer | null) => void;
+}
+
+/** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
+export function ApprovalDialog({ request, needs, words = messages.approval, onEnd }: ApprovalDialogProps) {
+  const approvers = useRoute('view').data!.desk.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
+  const [chosen, setChosen] = useState('');
+  const clerk = (approvers.find(({ id }) => id === chosen) ?? approvers[0])?.id ?? '';
+  const [pin, setPin] = useState('');
+  const [busy, setBusy] = useState(false);
+  const [said, setSaid] = useState<Fault | null>(null);
+  /** The dialog was closed while the request was in flight. That can't stop the request, so its response still counts. */
+  const closed = useRef(false);
+  const close = () => {
+    closed.current = true;
+    if (!busy) onEnd(null);
+  };
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    setBusy(true);
+    setSaid(null);
+    const answer = await send(request, { clerk, pin });
+    setBusy(false);
+    setPin('');
+    if (!closed.current && !answer.ok && (answer.reason === 'wrong_pin' || answer.reason === 'not_permitted'))
+      setSaid(refusalFault(answer));
+    else onEnd(answer);
+  };
+  return (
+    <Dialog title={words.title} onClose={close}>
+      {approvers.length === 0 ? (
+        <p>{messages.approval.nobody}</p>
+      ) : (
+        <form className="form" id="approval" onSubmit={(event) => void submit(event)}>
+          <div className="form-pair">
+            <div className="form-side">
+              <p>{words.text}</p>
+              <label className="field">
+                <span>{messages.approval.who}</span>
+                <select value={clerk} onChange={(change) => setChosen(change.target.value)}>
+                  {approvers.map(({ id, name }) => (
+                    <option key={id} value={id}>
+                      {name}
+                    </option>
+                  ))}
+                </select>
+              </label>
+              <FaultLine fault={said} />
+            </div>
+            <PinField label={messages.approval.pin} pin={pin} onPin={setPin} disabled={busy} />
+          </div>
+        </form>
+      )}
+      <DialogActions close={messages.approval.cancel} onClose={close}>
+        {approvers.length > 0 && (
+          <button type="submit" form="approval" className="button button-primary" disabled={busy || pin === ''}>
+            {words.allow}
+          </button>
+        )}
+      </DialogActions>
+    </Dialog>
+  );
+}

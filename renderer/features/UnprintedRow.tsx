@@ -1,0 +1,52 @@
+import { Printer } from 'lucide-react';
+import type { KioskView } from '../../shared/api/service';
+import { useRoute } from '../api/queries';
+import { messages } from '../messages';
+import { logTime, money } from '../ui/format';
+import { saleText, soldText } from './orderText';
+
+interface UnprintedRowProps {
+  readonly id: string;
+  readonly view: KioskView;
+  /** Its kiosk can't be reached. */
+  readonly away?: boolean;
+  readonly onPrint: (sale: string) => void;
+}
+
+/** A sale whose tickets are not printed yet. Refunded tickets are left out. */
+export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowProps) {
+  const sale = useRoute('openSaleDetails').data?.find((other) => other.sale === id);
+  if (sale === undefined) return null;
+  const items = sale.items
+    .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
+    .filter((item) => item.tickets.length > 0);
+  const total = sale.undone.reduce((left, refund) => left - refund.total, sale.total);
+  const tickets = items.flatMap((item) => item.tickets);
+  const claimed = sale.items.some((item) => item.printed.some((claims) => claims > 0));
+  return (
+    <li className="open-row" data-testid="unprinted-sale">
+      <div className="open-text">
+        <strong>{soldText(items)}</strong>
+        <span>
+          {saleText(sale.sale, items, tickets)} · {money(total, view.site.currency)}
+        </span>
+        {away && <span className="open-said">{messages.print.away}</span>}
+        {claimed && <span className="open-said">{messages.open.unfinished}</span>}
+        <span className="quiet">
+          {logTime(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.header.kiosk(sale.kiosk)}
+        </span>
+      </div>
+      <div className="open-actions">
+        <button
+          type="button"
+          className="button button-primary"
+          aria-label={messages.open.printSale(sale.sale)}
+          onClick={() => onPrint(sale.sale)}
+        >
+          <Printer aria-hidden="true" />
+          {messages.open.print}
+        </button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,165 @@
+import { type FormEvent, useState } from 'react';
+import type { KioskView, SaleView } from '../../shared/api/service';
+import { MAX_REASON_LETTERS } from '../../shared/constants';
+import { refundOf } from '../../shared/domain/takings';
+import { said } from '../../shared/i18n/messages';
+import { useAction } from '../api/useAction';
+import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { FaultLine, faultOfSaid } from '../ui/Fault';
+import { money } from '../ui/format';
+import { toast } from '../ui/Toast';
+import { NetworkDialog } from './NetworkDialog';
+import { isAlone } from './offline';
+import { severalEvents } from './orderText';
+
+const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
+
+interface VoidDialogProps {
+  /** The caller keeps it up to date. */
+  readonly sale: SaleView;
+  readonly view: KioskView;
+  /** A reason to start with, if it is known. */
+  readonly reason?: string;
+  /** Only tickets of this event are chosen at first. */
+  readonly event?: string;
+  readonly onClose: () => void;
+}
+
+function paidBack(cash: number, card: number, currency: string): string {
+  if (cash > 0 && card > 0) return messages.payment.parts(money(cash, currency), money(card, currency));
+  return messages.payment.kinds[card > 0 ? 'card' : 'cash'];
+}
+
+/** What the clerk still has to do. */
+export function refundedText(cash: number, card: number, currency: string): string {
+  return [
+    messages.voiding.done,
+    ...(cash > 0 ? [messages.voiding.giveBack(money(cash, currency))] : []),
+    ...(card > 0 ? [messages.result.backByCard(money(card, currency))] : []),
+  ].join(' ');
+}
+
+/** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk may not do it alone. */
+export function VoidDialog({ sale, view, reason: given = '', event: only, onClose }: VoidDialogProps) {
+  const [reason, setReason] = useState(given);
+  const tickets = ticketsLeft(sale);
+  const [kept, setKept] = useState<ReadonlySet<string>>(
+    () => new Set(only === undefined ? [] : tickets.filter(({ event }) => event !== only).map(({ key }) => key)),
+  );
+  const { run, busy, fault, setFault, dialog } = useAction(onClose);
+  const chosen = tickets.filter(({ key }) => !kept.has(key));
+  const total = chosen.reduce((sum, { price }) => sum + price, 0);
+  const left = tickets.reduce((sum, { price }) => sum + price, 0);
+  const { cash, card } = refundOf(sale.payment, left, left - total, view.site.currency);
+  const used = chosen.filter((ticket) => ticket.used).length;
+  const ready = reason.trim() !== '' && chosen.length > 0;
+  const terms = `${sale.payment.kind} ${left}`;
+  const [knownTerms, setKnownTerms] = useState(terms);
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (!ready || busy) return;
+    setKnownTerms(terms);
+    // The dialog follows the log, but the clerk may have counted out the old amount already.
+    if (terms !== knownTerms && fault?.code !== 'refund_changed') return setFault(faultOfSaid(said('refund_changed', sale.sale)));
+    const answer = await run({
+      op: 'void',
+      sale: sale.sale,
+      reason: reason.trim(),
+      // Named one by one: if somebody has refunded one meanwhile, the clerk hears of it.
+      tickets: chosen.map(({ event: id, number }) => ({ event: id, number })),
+      ...(used > 0 ? { manager: true } : {}),
+      expects: { cash, card },
+    });
+    if (!answer?.ok) return;
+    onClose();
+    toast(refundedText(cash, card, view.site.currency));
+  };
+  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
+  return (
+    <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
+      <p>
+        {total > 0 && `${messages.voiding.refund(money(cash + card, view.site.currency), paidBack(cash, card, view.site.currency))} `}
+        {used === 0 && messages.voiding.text}
+      </p>
+      {used > 0 && <p className="dialog-warning">{messages.voiding.used(used)}</p>}
+      <form className="form" id="void" onSubmit={(event) => void submit(event)}>
+        {tickets.length > 1 && <TicketChoice tickets={tickets} kept={kept} onKept={setKept} />}
+        <fieldset className="options">
+          <legend className="label">{messages.voiding.reason}</legend>
+          {REASONS.map((key) => {
+            const text = messages.voiding.reasons[key];
+            return (
+              <button key={key} type="button" className="choice" aria-pressed={reason === text} onClick={() => setReason(text)}>
+                {text}
+              </button>
+            );
+          })}
+        </fieldset>
+        <label className="field">
+          <span>{messages.voiding.words}</span>
+          <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
+        </label>
+        <FaultLine fault={fault ?? (tickets.length === 0 && !busy ? faultOfSaid(said('already_void', sale.sale)) : null)} />
+      </form>
+      <DialogActions close={messages.voiding.keep} onClose={onClose}>
+        <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>
+          {chosen.length === tickets.length ? messages.voiding.do : messages.voiding.some(chosen.length)}
+        </button>
+      </DialogActions>
+      {dialog}
+    </Dialog>
+  );
+}
+
+interface TicketLeft {
+  readonly key: string;
+  readonly event: string;
+  readonly number: number;
+  readonly price: number;
+  readonly used: boolean;
+  /** For example "2 · Child". */
+  readonly text: string;
+}
+
+/** The tickets that were not refunded yet. */
+function ticketsLeft({ items }: SaleView): readonly TicketLeft[] {
+  return items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
+    tickets.flatMap((number, place) => {
+      if (states[place] === 'void') return [];
+      const text = [number, ...(severalEvents(items) ? [eventName] : []), categoryName].join(' · ');
+      return [{ key: `${event} ${number}`, event, number, price, used: states[place] === 'used', text }];
+    }),
+  );
+}
+
+interface TicketChoiceProps {
+  readonly tickets: readonly TicketLeft[];
+  /** Keys of the tickets that are not refunded. */
+  readonly kept: ReadonlySet<string>;
+  readonly onKept: (kept: ReadonlySet<string>) => void;
+}
+
+function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
+  // While "all" is chosen, tapping a ticket selects only that ticket.
+  const others = kept.size === 0 ? tickets.map(({ key }) => key) : [...kept];
+  const toggle = (key: string) => onKept(new Set(others.includes(key) ? others.filter((other) => other !== key) : [...others, key]));
+  return (
+    <fieldset className="options" data-testid="void-tickets">
+      <legend className="label">{messages.voiding.tickets}</legend>
+      <button
+        type="button"
+        className="choice"
+        aria-pressed={kept.size === 0}
+        onClick={() => onKept(new Set(kept.size === 0 ? tickets.map(({ key }) => key) : []))}
+      >
+        {messages.voiding.all(tickets.length)}
+      </button>
+      {tickets.map(({ key, text, used }) => (
+        <button key={key} type="button" className="choice" aria-pressed={kept.size > 0 && !kept.has(key)} onClick={() => toggle(key)}>
+          {used ? `${text} · ${messages.voiding.wasUsed}` : text}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

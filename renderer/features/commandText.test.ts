@@ -1,0 +1,116 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import type { LoggedAction, LoggedCommand } from '../../shared/api/responses';
+import { setLanguage } from '../messages';
+import { COMMAND_TEXTS } from './commandText';
+
+const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
+const LOGGED = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0, result: { ok: true } } satisfies Partial<LoggedCommand>;
+const MADE: LoggedAction = {
+  op: 'event',
+  action: {
+    kind: 'create',
+    event: {
+      id: 'gala',
+      name: 'Gala',
+      capacity: 1,
+      categories: [
+        { id: 'adult', name: 'Adult', price: 1_250 },
+        { id: 'child', name: 'Child', price: 0 },
+      ],
+    },
+  },
+};
+
+const ACTIONS: readonly LoggedAction[] = [
+  { op: 'event', action: { kind: 'close', event: 'e7005' } },
+  { op: 'clerk', action: { kind: 'change', target: 'c7006', name: 'n7007', newPin: true } },
+  { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
+  { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },
+];
+const FULL: LoggedCommand = {
+  ...LOGGED,
+  op: 'buy',
+  n: 7001,
+  sale: '7002',
+  event: 'e7003',
+  number: 7004,
+  target: 'r7005',
+  reason: 'r7006',
+  change: 'add 7',
+  items: [{ n: 7001, event: 'e7003', category: 'c7007' }],
+  result: { ok: true, sale: '7002', tickets: [7009], copies: [0, 1], hold: '7010.1' },
+};
+
+/** The numbers in a text, in ascending order: the languages may order them differently. */
+function valuesIn(text: string): readonly string[] {
+  return (text.match(/\d+/g) ?? []).sort();
+}
+
+describe('the words for a command in the log', () => {
+  afterEach(() => setLanguage('en'));
+
+  it.each([
+    ['en', MADE, 'Event gala created: 1 ticket; Adult €12.50, Child Free'],
+    ['de', MADE, 'Veranstaltung gala angelegt: 1 Ticket; Adult 12,50 €, Child Gratis'],
+    [
+      'de',
+      { op: 'event', action: { kind: 'change', event: 'gala', starts: null, capacity: 3 } },
+      'Veranstaltung gala geändert: ohne Termin; 3 Tickets',
+    ],
+    [
+      'en',
+      { op: 'event', action: { kind: 'change', event: 'gala', prices: [{ category: 'adult', price: 900 }] } },
+      'Event gala changed: adult €9.00',
+    ],
+    ['de', { op: 'event', action: { kind: 'close', event: 'gala' } }, 'Veranstaltung gala geschlossen'],
+    [
+      'de',
+      { op: 'clerk', action: { kind: 'change', target: 'tom', permissions: ['sell', 'void'], newPin: true, active: false } },
+      'Mitarbeiter tom geändert: Berechtigungen: Verkaufen, Erstatten; neue PIN; darf sich nicht mehr anmelden',
+    ],
+    [
+      'en',
+      { op: 'clerk', action: { kind: 'add', target: 'tom', name: 'Tom', permissions: [], newPin: false } },
+      'Clerk tom added: name Tom; no permissions',
+    ],
+    ['de', { op: 'shift', action: { kind: 'open', float: 10_000 } }, 'Schicht mit 100,00 € geöffnet'],
+    ['de', { op: 'shift', action: { kind: 'out', shift: 1, cents: 5_000, reason: 'Tresor' } }, '50,00 € entnommen (Tresor)'],
+  ] as const)('in %s', (language, action, words) => {
+    setLanguage(language);
+    // Intl puts a no-break space between the currency and the amount.
+    const asked = COMMAND_TEXTS[action.op].asked({ ...LOGGED, op: action.op, action: action as LoggedAction }, TERMS);
+    expect(asked.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(words);
+  });
+
+  it.each([
+    [{ op: 'buy', result: { ok: true, sale: '7', tickets: [1, 2] } }, 'sale 7, tickets 1-2'],
+    [{ op: 'cancel', result: { ok: true } }, 'never sold'],
+    [{ op: 'cancel', result: { ok: true, sale: '7', tickets: [3] } }, 'sale 7 undone, ticket 3 back in the pool'],
+    [{ op: 'void', result: { ok: true, tickets: [1, 2] } }, 'tickets 1-2 refunded'],
+    [{ op: 'print', result: { ok: true, copies: [0, 0] } }, 'originals'],
+    [{ op: 'print', result: { ok: true, copies: [0, 1] } }, '1 originals, 1 copies'],
+    [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
+    [{ op: 'confirm', result: { ok: true } }, 'done'],
+  ] as const)('say what came of it: %o', (command, words) => {
+    expect(COMMAND_TEXTS[command.op].done({ ...LOGGED, ...command }, TERMS)).toBe(words);
+  });
+
+  it('name a receipt that did not come out', () => {
+    const command = { ...LOGGED, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
+    expect(COMMAND_TEXTS.confirm.asked(command, TERMS)).toBe('Receipt of sale 7.1 not printed');
+  });
+
+  it.each(Object.keys(COMMAND_TEXTS) as LoggedCommand['op'][])('of %s are translated, with the same values', (op) => {
+    const action = ACTIONS.find((other) => other.op === op);
+    const command: LoggedCommand = { ...FULL, op, ...(action === undefined ? {} : { action }) };
+    const { asked, done } = COMMAND_TEXTS[op];
+    const [english, german] = (['en', 'de'] as const).map((language) => {
+      setLanguage(language);
+      return [asked(command, TERMS), done(command, TERMS)];
+    });
+    for (const [index, text] of english!.entries()) {
+      expect(german![index]).not.toBe(text);
+      expect(valuesIn(german![index]!)).toEqual(valuesIn(text));
+    }
+  });
+});

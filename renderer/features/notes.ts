@@ -1,0 +1,24 @@
+import type { Note } from '../../shared/domain/reserves';
+
+/** The most important kind is first. */
+const RANK: Readonly<Record<Note['kind'], number>> = {
+  sold_twice: 0,
+  event_lost: 1,
+  repeated: 2,
+  request_cancelled: 3,
+  event_cancelled: 4,
+  shift_closed: 5,
+  price_changed: 6,
+  replaced: 7,
+};
+
+/** Whether a manager has to act on a note. */
+export function isAlarm({ kind }: Note): boolean {
+  return RANK[kind] <= RANK.request_cancelled;
+}
+
+/** The notes for a clerk, the most important first. `replaced` asks for nothing, so it gives way to any other. */
+export function worthTelling(notes: readonly Note[]): readonly Note[] {
+  const others = notes.filter(({ kind }) => kind !== 'replaced');
+  return others.length === 0 ? notes : others.sort((a, b) => RANK[a.kind] - RANK[b.kind]);
+}

@@ -1,0 +1,46 @@
+import type { EventState } from '../../shared/api/responses';
+import { ticketRanges } from '../../shared/i18n/ticketText';
+import { messages } from '../messages';
+
+/** Characters of right-to-left scripts. */
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
+
+/** Isolates a right-to-left name, so that it does not reverse the numbers next to it. */
+function apart(name: string): string {
+  return RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name;
+}
+
+/** One line of an order: "2 × Match, Adult". */
+export function lineText(n: number, event: string, category: string): string {
+  return messages.open.line(n, apart(event), apart(category));
+}
+
+/** Several lines: "2 × Match, Adult + 1 × Match, Child". */
+export function orderText(
+  items: readonly { readonly event: string; readonly category: string; readonly n: number }[],
+  events: readonly EventState[],
+): string {
+  return messages.open.what(
+    items.map(({ event: id, category, n }) => {
+      const event = events.find((other) => other.id === id);
+      return lineText(n, event?.name ?? id, event?.categories.find((other) => other.id === category)?.name ?? category);
+    }),
+  );
+}
+
+/** The items of a sale. */
+export function soldText(
+  items: readonly { readonly eventName: string; readonly categoryName: string; readonly tickets: readonly number[] }[],
+): string {
+  return messages.open.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
+}
+
+/** A sale with its ticket numbers. Several events have the same numbers, so then only how many. */
+export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
+  return severalEvents(items) ? messages.print.sale(sale, tickets.length) : messages.open.sale(sale, ticketRanges(tickets), tickets.length);
+}
+
+/** Whether these belong to several events. */
+export function severalEvents(items: readonly { readonly event: string }[]): boolean {
+  return items.some(({ event }) => event !== items[0]?.event);
+}

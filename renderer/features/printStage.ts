@@ -1,0 +1,33 @@
+import { asksClerk, isOnItsWay, type PrintJobView, type PrintReason } from '../../shared/api/printing';
+
+/** look: the printer does not report results, so the clerk has to look at the pages. */
+export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
+
+/**
+ * The common state of the ordered jobs. A missing job was dealt with by a clerk, or its sale was undone.
+ * @param ordered number of ordered jobs
+ */
+export function printStage(jobs: readonly PrintJobView[], ordered: number): PrintStage {
+  if (ordered === 0) return 'ready';
+  const asking = jobs.filter(asksClerk);
+  if (asking.some(({ reason }) => reason !== 'not_told')) return 'trouble';
+  if (jobs.some(isOnItsWay)) return 'under_way';
+  return asking.length > 0 ? 'look' : 'printed';
+}
+
+/** Why a job that was sent to a printer needs an answer. */
+const AT_A_PRINTER: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
+
+/** Only the clerk can see whether it was printed. */
+export function mayBeOnPaper(job: PrintJobView): boolean {
+  return asksClerk(job) && AT_A_PRINTER.includes(job.reason);
+}
+
+export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
+
+/** Print progress of a sale of `n` tickets. It comes from the local jobs, because the log lags without a majority. */
+export function printProgress(jobs: readonly PrintJobView[], n: number, underWay: boolean): PrintProgress {
+  const printed = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
+  if (new Set(printed.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
+  return underWay && !jobs.some(asksClerk) ? 'printing' : 'notPrinted';
+}

@@ -1,0 +1,18 @@
+import type { KioskOnScreen } from '../../shared/api/service';
+import type { Slot } from '../../shared/ballot';
+
+/** Whether the newest configuration lists this kiosk. */
+export function isMember({ standing }: KioskOnScreen): boolean {
+  return standing === 'member' || standing === 'joining' || standing === 'lost';
+}
+
+/** Whether it answers. A kiosk that hangs, or whose cable is pulled, stays linked for a while. */
+export function isOnline({ chosen }: KioskOnScreen): boolean {
+  return chosen !== null;
+}
+
+/** Whether a kiosk has the entry of this slot, by its own last message. */
+export function agreementOf({ chosen }: KioskOnScreen, slot: Slot): 'has' | 'behind' | 'away' {
+  if (chosen === null) return 'away';
+  return chosen >= slot ? 'has' : 'behind';
+}

@@ -1,0 +1,33 @@
+import type { EventState } from '../../shared/api/responses';
+import { byDate, isOver } from '../../shared/domain/eventTimes';
+
+/** Below this number, or this share of the capacity, a warning is shown. */
+const LOW_COUNT = 10;
+const LOW_SHARE = 0.1;
+
+export type Stock = 'plenty' | 'low' | 'sold_out' | 'closed';
+
+/** The state of an event's pool for the clerk. */
+export function stockOf({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): Stock {
+  if (!open) return 'closed';
+  if (remaining === 0) return 'sold_out';
+  return remaining < LOW_COUNT || remaining < capacity * LOW_SHARE ? 'low' : 'plenty';
+}
+
+export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'open'>): boolean {
+  const stock = stockOf(event);
+  return stock === 'plenty' || stock === 'low';
+}
+
+/** The events as the customer of a hold sees them: the held tickets are left, too. */
+export function withHeld(events: readonly EventState[], hold: string | undefined): readonly EventState[] {
+  return events.map((event) => {
+    const held = event.holds?.find(({ id }) => id === hold);
+    return held === undefined ? event : { ...event, remaining: event.remaining + held.n };
+  });
+}
+
+/** The events to sell, the next one first. Those that are over are left out unless a manager has reopened them. @param now ms since 1970 */
+export function offered(events: readonly EventState[], now: number): readonly EventState[] {
+  return byDate(events, now).filter((event) => event.open || !isOver(event, now));
+}

@@ -1,0 +1,95 @@
+import { type KeyboardEvent, type ReactNode, useRef } from 'react';
+import { messages } from '../messages';
+import { useEffect } from '../ui/effects';
+import { money } from '../ui/format';
+import { Keypad } from './Keypad';
+
+/** Most digits of an amount in cents: 9,999,999.99. */
+const DIGITS_MAX = 9;
+const BASE = 10;
+
+/** Adds a digit as on a till: 1, 2, 5, 0 is 12.50. Extra digits are ignored. */
+export function typeCents(cents: number, digit: number): number {
+  const next = cents * BASE + digit;
+  return String(next).length > DIGITS_MAX ? cents : next;
+}
+
+export function eraseCents(cents: number): number {
+  return Math.floor(cents / BASE);
+}
+
+interface TillFieldProps {
+  readonly label: string;
+  readonly value: number;
+  /** The value as it is shown. */
+  readonly text: string;
+  readonly className: string;
+  /** @param restored a scanner had typed into the field, and it has its value back */
+  readonly onValue: (value: number, restored: boolean) => void;
+  /** Keys that type nothing. */
+  readonly onKey: (key: KeyboardEvent<HTMLElement>) => void;
+  readonly onFocus?: () => void;
+  readonly children: ReactNode;
+}
+
+/** A number, typed as on a till. */
+export function TillField({ label, value, text, className, onValue, onKey, onFocus, children }: TillFieldProps) {
+  const type = (key: KeyboardEvent<HTMLElement>) => {
+    if (/^\d$/.test(key.key)) onValue(typeCents(value, Number(key.key)), false);
+    else if (key.key === 'Backspace') onValue(eraseCents(value), false);
+    else onKey(key);
+  };
+  return (
+    <div
+      className={className}
+      role="spinbutton"
+      aria-label={label}
+      aria-valuenow={value}
+      aria-valuemin={0}
+      aria-valuetext={text}
+      tabIndex={0}
+      onFocus={onFocus}
+      onKeyDown={type}
+      onInput={({ nativeEvent }) => onValue(Number((nativeEvent as InputEvent).data), true)}
+    >
+      {children}
+    </div>
+  );
+}
+
+interface AmountPadProps {
+  readonly label: string;
+  readonly cents: number;
+  readonly currency: string;
+  readonly onCents: (cents: number) => void;
+}
+
+/** An amount of money, typed as on a till, without a decimal point. */
+export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
+  const field = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
+  }, []);
+  const text = money(cents, currency);
+  /** Enter submits what was typed, as in any form. */
+  const onKey = (key: KeyboardEvent<HTMLElement>) => {
+    if (key.key !== 'Enter') return;
+    key.preventDefault();
+    if (cents > 0) key.currentTarget.closest('form')?.requestSubmit();
+  };
+  return (
+    <div className="amount">
+      <div className="field" ref={field}>
+        <span>{label}</span>
+        <TillField label={label} value={cents} text={text} className="amount-value" onValue={onCents} onKey={onKey}>
+          {text}
+        </TillField>
+      </div>
+      <Keypad
+        onDigit={(digit) => onCents(typeCents(cents, digit))}
+        onErase={() => onCents(eraseCents(cents))}
+        corner={{ label: messages.keypad.hundred, onPress: () => onCents(typeCents(typeCents(cents, 0), 0)) }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,21 @@
+import { dateInput } from '../../shared/domain/day';
+import { siteTime } from '../api/siteTime';
+
+interface DateFieldProps {
+  readonly label: string;
+  readonly type?: 'date' | 'datetime-local';
+  readonly timeZone: string;
+  /** `2026-11-28` or `2026-11-28T19:00` in the site's time zone; empty for none. */
+  readonly value: string;
+  readonly onValue: (value: string) => void;
+}
+
+/** A field for a day, by default with a time. It tells the on-screen keyboard which day it is at the site. */
+export function DateField({ label, type = 'datetime-local', timeZone, value, onValue }: DateFieldProps) {
+  return (
+    <label className="field day-field">
+      <span>{label}</span>
+      <input type={type} data-today={dateInput(siteTime(), timeZone)} value={value} onChange={({ target }) => onValue(target.value)} />
+    </label>
+  );
+}

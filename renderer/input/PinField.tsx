@@ -1,0 +1,50 @@
+import { useRef } from 'react';
+import { useEffect, useLayoutEffect } from '../ui/effects';
+import { Keypad } from './Keypad';
+
+export const PIN_DIGITS_MIN = 4;
+export const PIN_DIGITS_MAX = 12;
+
+interface PinFieldProps {
+  readonly label: string;
+  readonly pin: string;
+  readonly onPin: (pin: string) => void;
+  readonly disabled?: boolean;
+  /** Shows a keypad. In a form with several PINs, only the active one has it. */
+  readonly keypad?: boolean;
+  readonly onFocus?: () => void;
+  readonly focused?: boolean;
+}
+
+/** A hidden PIN, typed by touch or keyboard. */
+export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
+  const input = useRef<HTMLInputElement>(null);
+  // A dialog focuses the element with this mark, or else its first field.
+  useLayoutEffect(() => {
+    input.current?.toggleAttribute('autofocus', focused);
+  }, [focused]);
+  // After a wrong PIN, type it again.
+  useEffect(() => {
+    if (focused && !disabled) input.current?.focus();
+  }, [focused, disabled]);
+  const take = (typed: string) => onPin(typed.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
+  return (
+    <div className="pin">
+      <label className="field">
+        <span>{label}</span>
+        <input
+          ref={input}
+          className="pin-input"
+          type="password"
+          inputMode="none"
+          autoComplete="off"
+          value={pin}
+          disabled={disabled}
+          onFocus={onFocus}
+          onChange={(change) => take(change.target.value)}
+        />
+      </label>
+      {keypad && <Keypad onDigit={(digit) => take(`${pin}${digit}`)} onErase={() => onPin(pin.slice(0, -1))} />}
+    </div>
+  );
+}

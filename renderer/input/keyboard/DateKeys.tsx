@@ -1,0 +1,60 @@
+import { ChevronDown, ChevronUp } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { messages } from '../../messages';
+import { useLayoutEffect } from '../../ui/effects';
+import { writeField } from '../writeField';
+import { Key } from './Key';
+import { stepped, UNITS } from './stepped';
+
+/** An empty field starts from this time today. */
+const EVENING = 'T19:00';
+const FORMATS = {
+  month: { month: 'short', year: 'numeric' },
+  day: { weekday: 'short', month: 'short', day: 'numeric' },
+  hour: { hour: 'numeric' },
+  minute: { timeStyle: 'short' },
+} as const;
+
+/** Keys for a `DateField`: the browser's own calendar is too small for a finger. @param children the last keys of the bottom row */
+export function DateKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
+  const [value, setValue] = useState('');
+  useLayoutEffect(() => {
+    const read = () => setValue(field.value);
+    read();
+    field.addEventListener('input', read);
+    return () => field.removeEventListener('input', read);
+  }, [field]);
+  const { today = '' } = field.dataset;
+  const [day, time] = value.split(/(?=T)/);
+  const local = (day || today) + (time ?? EVENING);
+  const hasTime = field.type !== 'date';
+  const units = hasTime ? UNITS : UNITS.slice(0, 2);
+  const write = (next: string) => writeField(field, hasTime ? next : next.split('T')[0]!);
+  const words = messages.keyboard;
+  const row = (sign: 1 | -1, name: string, icon: ReactNode) => (
+    <div>
+      {units.map((unit) => (
+        <Key key={unit} name={`${words.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepped(local, unit, sign))} />
+      ))}
+    </div>
+  );
+  return (
+    <>
+      {row(1, words.later, <ChevronUp />)}
+      <div className="keyboard-date">
+        {units.map((unit) => (
+          <strong key={unit}>
+            <span className="label">{words.units[unit]}</span>
+            {value !== '' && new Date(`${local}Z`).toLocaleString(messages.locale, { timeZone: 'UTC', ...FORMATS[unit] })}
+          </strong>
+        ))}
+      </div>
+      {row(-1, words.earlier, <ChevronDown />)}
+      <div>
+        <Key name={messages.sales.spans.today} onPress={() => write(today + (time ?? EVENING))} />
+        <Key name={messages.keypad.erase} onPress={() => write('')} />
+        {children}
+      </div>
+    </>
+  );
+}

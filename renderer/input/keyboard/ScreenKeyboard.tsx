@@ -1,0 +1,102 @@
+import { ArrowBigUp, CornerDownLeft, Delete, KeyboardOff, Space } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { messages } from '../../messages';
+import { useLayoutEffect } from '../../ui/effects';
+import { DateKeys } from './DateKeys';
+import { Key } from './Key';
+import { useTypingField } from './useTypingField';
+import './keyboard.css';
+
+/** Three rows of keys for each layer, by the label of its key. */
+const LAYERS = {
+  abc: () => messages.keyboard.letters,
+  '123': () => '1234567890 -/:=()[]&@ .,?!\'"_+#',
+  àé: () => 'áàâäãåçéèê ëíîïłñóôöõ øßšşúùüýž',
+} as const;
+type Layer = keyof typeof LAYERS;
+
+/** The on-screen keyboard for all text and date fields of a page. */
+export function ScreenKeyboard() {
+  const [field, moveTo] = useTypingField();
+  useLayoutEffect(() => {
+    field?.scrollIntoView({ block: 'nearest' });
+  }, [field]);
+  if (field === null) return null;
+  const enter = () => {
+    const dialog = field.closest('dialog');
+    if (dialog === null) field.form?.querySelector<HTMLElement>('[type="submit"]')?.click();
+    // In a dialog, Enter moves to the next field instead of submitting.
+    const fields = [...(dialog?.querySelectorAll<HTMLElement>('input:not([type="checkbox"]), [role="spinbutton"]') ?? [])];
+    moveTo(fields[fields.indexOf(field) + 1] ?? null);
+  };
+  const Keys = field.type === 'text' ? TextKeys : DateKeys;
+  return createPortal(
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the handlers only keep the focus in the field and the keyboard open
+    <section
+      className="keyboard"
+      aria-label={messages.keyboard.title}
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={(event) => event.stopPropagation()}
+    >
+      <Keys field={field}>
+        <Key name={messages.keyboard.hide} icon={<KeyboardOff />} onPress={() => moveTo(null)} />
+        <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
+      </Keys>
+    </section>,
+    // Nothing outside a modal dialog can be touched. And this way the keyboard disappears with its field.
+    field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
+  );
+}
+
+/** Whether a field for names expects a capital letter at its caret. */
+function startsName({ autocapitalize, value, selectionStart }: HTMLInputElement): boolean {
+  return autocapitalize === 'words' && /(^|[ -])$/.test(value.slice(0, selectionStart ?? 0));
+}
+
+/** @param children the last keys of the bottom row */
+function TextKeys({ field, children }: { field: HTMLInputElement; children: ReactNode }) {
+  const [layer, setLayer] = useState<Layer>('abc');
+  const [shift, setShift] = useState(false);
+  useLayoutEffect(() => {
+    const isNumber = field.inputMode === 'numeric' || field.inputMode === 'decimal';
+    setLayer(isNumber ? '123' : 'abc');
+    setShift(startsName(field));
+    // Typing replaces the old number.
+    if (isNumber) field.select();
+  }, [field]);
+
+  // Only `execCommand` edits as a real key does: at the caret, within the field's length, and with an input event.
+  const edit = (command: 'insertText' | 'delete', text?: string) => {
+    field.focus();
+    document.execCommand(command, false, text);
+    setShift(startsName(field));
+    if (layer === 'àé') setLayer('abc');
+  };
+  const [top, middle, bottom] = LAYERS[layer]()
+    .split(' ')
+    .map((row) =>
+      [...row].map((small) => {
+        const letter = shift && small !== 'ß' ? small.toUpperCase() : small;
+        return <Key key={small} name={letter} onPress={() => edit('insertText', letter)} />;
+      }),
+    );
+  return (
+    <>
+      <div>{top}</div>
+      <div>{middle}</div>
+      <div>
+        <Key name={messages.keyboard.shift} icon={<ArrowBigUp />} on={shift} onPress={() => setShift(!shift)} />
+        {bottom}
+        <Key name={messages.keypad.erase} icon={<Delete />} onPress={() => edit('delete')} />
+      </div>
+      <div>
+        {(Object.keys(LAYERS) as Layer[]).map((name) => (
+          <Key key={name} name={name} on={name === layer} onPress={() => setLayer(name)} />
+        ))}
+        <Key name={messages.keyboard.space} icon={<Space />} wide onPress={() => edit('insertText', ' ')} />
+        {children}
+      </div>
+    </>
+  );
+}

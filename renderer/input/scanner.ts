@@ -1,0 +1,81 @@
+import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { CODE_PREFIX } from '../../shared/domain/codes';
+
+/** A scanner types a key every few milliseconds. A person is slower. */
+const PAUSE_MS = 300;
+/** Orders are never longer. The shortest barcodes have eight digits. */
+const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
+/** Nobody types a ticket's code as fast as this. */
+const PREFIX_PAUSE_MS = 100;
+/** The shortest barcodes of products have six digits. Nobody types so many with so little time between them, on average. */
+const BARCODE_MIN = 6;
+const BARCODE_PAUSE_MS = 35;
+/** A busy machine may hold up the rest of a scan. */
+const CODE_PAUSE_MS = 1_000;
+
+type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'>;
+
+/** The letter or digit that is printed on a key of a US keyboard, whatever the layout makes of it; empty for other keys. */
+function printedOn({ key, code }: Key): string {
+  return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
+}
+
+/** Tells a scanner from a person. Both type like a keyboard, and a scanner ends with Enter. */
+export interface Typing {
+  readonly at: number;
+  /** The digits typed so far without a pause. */
+  readonly digits: number;
+  readonly scanner: boolean;
+}
+
+export const NOBODY: Typing = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
+
+/** Adds a key. A letter, or more digits than an order has, means a scanner, and so do all keys after it without a pause. */
+export function typed(before: Typing, key: Key): Typing {
+  const at = key.timeStamp;
+  const goesOn = at - before.at < PAUSE_MS;
+  const character = printedOn(key);
+  const isDigit = /\d/.test(character);
+  const digits = character === '' ? 0 : (goesOn ? before.digits : 0) + Number(isDigit);
+  return { at, digits, scanner: (goesOn && before.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
+}
+
+/**
+ * What was typed without a pause. Most scanners press the keys of a US keyboard, so a German layout swaps Y and Z. Some are set to the
+ * machine's layout instead.
+ */
+export interface Scan {
+  /** When the last key was pressed. */
+  readonly at: number;
+  /** When the last characters were typed, as many as the shortest barcode has. */
+  readonly times: readonly number[];
+  /** Only a scanner types so fast. */
+  readonly fast: boolean;
+  /** By the keys of a US keyboard. */
+  readonly keys: string;
+  /** By the machine's layout. */
+  readonly text: string;
+}
+
+export const NO_SCAN: Scan = { at: Number.NEGATIVE_INFINITY, times: [], fast: false, keys: '', text: '' };
+
+export function scanned(before: Scan, key: Key): Scan {
+  const at = key.timeStamp;
+  const goesOn = at - before.at < (before.fast ? CODE_PAUSE_MS : PAUSE_MS);
+  const { fast, ...sofar } = goesOn ? before : NO_SCAN;
+  const keys = sofar.keys + printedOn(key);
+  const text = sofar.text + (key.key.length === 1 ? key.key.toUpperCase() : '');
+  const times = key.key.length === 1 ? [...sofar.times, at].slice(-BARCODE_MIN) : sofar.times;
+  const pause = hasPrefix(keys, text) ? PREFIX_PAUSE_MS : BARCODE_PAUSE_MS;
+  const isFast = times.length === BARCODE_MIN && times.at(-1)! - times[0]! < pause * (BARCODE_MIN - 1);
+  return { at, times, fast: fast || isFast, keys, text };
+}
+
+/** Whether this is a ticket's code, at least its beginning. */
+export function isTicket({ fast, keys, text }: Scan): boolean {
+  return fast && hasPrefix(keys, text);
+}
+
+function hasPrefix(keys: string, text: string): boolean {
+  return keys.startsWith(CODE_PREFIX) || text.startsWith(CODE_PREFIX);
+}

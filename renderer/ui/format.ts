@@ -1,0 +1,98 @@
+import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
+import { messages } from '../messages';
+
+/** Formats money, dates and numbers in the current language. Formatters are kept because they are slow to create. */
+const made = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
+
+function numbers(options: Intl.NumberFormatOptions): Intl.NumberFormat {
+  const key = `${messages.locale}n${JSON.stringify(options)}`;
+  const format = made.get(key) ?? new Intl.NumberFormat(messages.locale, options);
+  made.set(key, format);
+  return format as Intl.NumberFormat;
+}
+
+function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  const key = `${messages.locale}d${JSON.stringify(options)}`;
+  const format = made.get(key) ?? new Intl.DateTimeFormat(messages.locale, options);
+  made.set(key, format);
+  return format as Intl.DateTimeFormat;
+}
+
+/** Cents in the site's currency. `short` leaves out ".00", for buttons and axes. */
+export function money(cents: number, currency: string, short = false): string {
+  const unit = centsPerUnit(currency);
+  const whole = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
+  return numbers({ ...moneyFormat(currency), ...whole }).format(cents / unit);
+}
+
+/** An amount for a narrow button: the currency may be on its own line. */
+export function narrowMoney(cents: number, currency: string, short = false): string {
+  return money(cents, currency, short).replaceAll('\u00a0', ' ');
+}
+
+/** Whether amounts are typed with a decimal comma in this language. */
+export function decimalComma(): boolean {
+  return numbers({}).format(1.5).includes(',');
+}
+
+export function number(value: number): string {
+  return numbers({}).format(value);
+}
+
+const MS_PER_HOUR = 3_600_000;
+
+/** The start of an hour with its day. Includes the offset when the clocks went back and the hour appears twice. */
+export function hourText(from: number, timeZone: string): string {
+  const parts = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
+  const plain = dates(parts);
+  const text = plain.format(from);
+  const twice = [from - MS_PER_HOUR, from + MS_PER_HOUR].some((other) => plain.format(other) === text);
+  return twice ? dates({ ...parts, timeZoneName: 'short' }).format(from) : text;
+}
+
+/** A day with its year. @param at ms since 1970 */
+export function dayText(at: number, timeZone: string): string {
+  return dates({ timeZone, dateStyle: 'long' }).format(new Date(at));
+}
+
+/** The start of an event in the site's time zone, in the parts that its tile shows. */
+export interface EventDate {
+  /** "Today" on the day itself. */
+  readonly month: string;
+  readonly day: string;
+  /** Weekday and time, with the year if it is not the current one. */
+  readonly when: string;
+}
+
+export function eventDate(starts: string, timeZone: string, now: Date): EventDate {
+  const at = new Date(starts);
+  const year = (date: Date) => dates({ timeZone, year: 'numeric' }).format(date);
+  const when = dates({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
+  const month = (date: Date) => dates({ timeZone, month: 'short' }).format(date);
+  const day = (date: Date) => dates({ timeZone, day: 'numeric' }).format(date);
+  const isToday = [day, month, year].every((part) => part(at) === part(now));
+  return {
+    month: isToday ? messages.sales.spans.today : month(at),
+    day: day(at),
+    when: year(at) === year(now) ? when : `${when} ${year(at)}`,
+  };
+}
+
+/** The full date, for screen readers. */
+export function fullDate(starts: string, timeZone: string): string {
+  return dates({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
+}
+
+export function clockTime(at: Date, timeZone: string): string {
+  return dates({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
+}
+
+/** Makes a message of the kiosk start with a capital letter. */
+export function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** The time of an entry, with its day. */
+export function logTime(at: number, timeZone: string): string {
+  return dates({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(new Date(at));
+}

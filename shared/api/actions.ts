@@ -1,0 +1,24 @@
+import type { Answer, LoggedCommand, ProgressAnswer } from './responses';
+
+/** An action counts as delayed if the clerk has not seen its outcome after this time. */
+export const DELAYED_MS = 2_000;
+
+/** A command without its result, and without secrets. */
+export type CommandView = Omit<LoggedCommand, 'result'>;
+
+/** A change that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
+export interface ActionView {
+  readonly command: CommandView;
+  /** The final response; null while the outcome is unknown. */
+  readonly response: Answer | null;
+  /** A cancellation is saved. The action may still take effect until the log has that cancellation. */
+  readonly cancelling: boolean;
+  /** The current step of a membership change. */
+  readonly progress: ProgressAnswer | null;
+}
+
+/** The delayed actions, oldest first. The version increases with each change. */
+export interface ActionsView {
+  readonly version: number;
+  readonly actions: readonly ActionView[];
+}

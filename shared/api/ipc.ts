@@ -1,0 +1,75 @@
+import type { z } from 'zod';
+import type { Said } from '../i18n/messages';
+import type { Access } from './access';
+import type { ElsewhereSale } from './printing';
+import type { SaleRef } from './service';
+
+/** The page calls all routes on one channel, and receives their new results on the other. */
+export const CALL_CHANNEL = 'kiosk:call';
+export const UPDATE_CHANNEL = 'kiosk:update';
+
+/** Something that a page can ask the main process for. */
+export interface Route<Argument = never, Result = unknown> {
+  /** Who may call it. This may depend on the argument. */
+  readonly access: Access | ((argument: Argument) => Access);
+  readonly schema: z.ZodType;
+  /** @throws Told with a message for the clerk */
+  readonly handle: (argument: Argument) => Result;
+}
+
+export type RouteTable = Readonly<Record<string, Route>>;
+export type RouteArgument<R extends Route> = Parameters<R['handle']>[0];
+export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
+
+/** Errors are returned as values, because IPC would change their class. */
+export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: Said };
+
+/** The whole result of a route, or a JSON Patch (RFC 6902) to the result of the previous update. */
+export type Update = { readonly result: object } | { readonly patch: readonly object[] };
+
+/** The page's only connection, as `window.kiosk`. */
+export interface Bridge {
+  call(route: string, argument?: unknown): Promise<IpcReply>;
+  /** Calls the listener whenever the result of a pushed route has changed. */
+  onUpdate(listener: (route: string, update: Update) => void): void;
+}
+
+/** counter: full screen, locked keys, and a PIN to leave. demo: opened by `npm start`, which starts other kiosks on request. */
+export type WindowMode = 'plain' | 'counter' | 'demo';
+
+export interface TicketDocument {
+  readonly event: string;
+  readonly number: number;
+  /** The text of the QR code. */
+  readonly code: string;
+  /** The ticket as an SVG image of 80 x 127 mm. */
+  readonly svg: string;
+  /** What would be printed next: 0 is the original, n is COPY n. */
+  readonly copy: number;
+  /** It was printed for certain. */
+  readonly onPaper: boolean;
+}
+
+/** Sales that a clerk still has to deal with at this kiosk. The version increases with each change. */
+export interface OpenSalesView {
+  readonly version: number;
+  /** Committed sales of this kiosk that were not completely printed. */
+  readonly unprinted: readonly SaleRef[];
+  /** Unprinted sales of other kiosks, newest first. */
+  readonly elsewhere: readonly ElsewhereSale[];
+}
+
+export interface ConsoleOutput {
+  /** The text that the command-line client prints. */
+  readonly text: string;
+  readonly ok: boolean;
+  /** Set if the line was a change. */
+  readonly requestId?: string | undefined;
+}
+
+/** A file in the export folder. */
+export interface Exported {
+  readonly file: string;
+  /** Number of lines without the header. */
+  readonly rows: number;
+}

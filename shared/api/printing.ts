@@ -1,0 +1,135 @@
+import type { Said } from '../i18n/messages';
+import type { SaleRef } from './service';
+
+/**
+ * - queued: waits in this kiosk.
+ * - rendering: claimed in the log; the page is being made.
+ * - submitted: given to the spooler, or about to be.
+ * - unknown: the spooler does not know it. Only a clerk can see whether it was printed.
+ */
+export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'done' | 'failed' | 'unknown';
+
+/** Why a job failed, waits or is unknown. */
+export type PrintReason =
+  /** The log refused the claim. The detail says why. */
+  | 'refused'
+  /** It waits for a majority, to be claimed. */
+  | 'no_majority'
+  /** The page could not be made. */
+  | 'not_rendered'
+  /** The file could not be written. */
+  | 'not_written'
+  /** The spooler or the printer refused it. */
+  | 'not_taken'
+  /** Cancelled at the spooler or by a clerk. */
+  | 'cancelled'
+  /** The printer aborted it. */
+  | 'aborted'
+  /** The kiosk stopped before the page was sent. */
+  | 'restarted'
+  /** The spooler does not know the job's name. */
+  | 'vanished'
+  /** This system's spooler does not report what becomes of a job. */
+  | 'not_told';
+
+/** untold: the system does not report the printer's state. none: there is no printer with this name. */
+export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
+export type PrinterState = (typeof PRINTER_STATES)[number];
+
+/** ticket: 80 x 127 mm, one job per ticket. a4: four tickets on a page. */
+export const PAPERS = ['ticket', 'a4'] as const;
+export type Paper = (typeof PAPERS)[number];
+
+/** Languages of tickets and screens. */
+export const PRINT_LANGUAGES = ['en', 'de'] as const;
+export type PrintLanguage = (typeof PRINT_LANGUAGES)[number];
+
+export interface PrinterView {
+  /** Null for "PDF to a folder", which always exists. */
+  readonly name: string | null;
+  readonly label: string;
+  readonly isDefault: boolean;
+  readonly state: PrinterState;
+  /** The spooler's message; null for none. */
+  readonly detail: string | null;
+}
+
+/** A kiosk's printer, as the other kiosks see it. */
+export interface ChosenPrinter {
+  /** Its name on the kiosk's own screen; null for "PDF to a folder". */
+  readonly label: string | null;
+  readonly state: PrinterState;
+}
+
+export interface PrintedTicket {
+  readonly event: string;
+  readonly number: number;
+  /** 0 is the original, n is COPY n; null until it is claimed. */
+  readonly copy: number | null;
+}
+
+/** A job in the print queue. Its id is also its name at the spooler. */
+export interface PrintJobView {
+  readonly id: string;
+  readonly kind: 'tickets' | 'receipt';
+  readonly sale: string;
+  /** Who claims the tickets. */
+  readonly clerk: string;
+  /** One ticket on ticket paper, otherwise those of a page or file. Empty for a receipt. */
+  readonly tickets: readonly PrintedTicket[];
+  /** For a receipt: 0 is the original, n is COPY n. */
+  readonly copy: number | null;
+  /** Null for "PDF to a folder". */
+  readonly printer: string | null;
+  readonly paper: Paper;
+  readonly state: PrintState;
+  readonly reason: PrintReason | null;
+  /** A message of the kiosk, or text of the spooler or the system; null for none. */
+  readonly detail: Said | string | null;
+  /** The PDF file, if it was printed to a folder. */
+  readonly file: string | null;
+  /** ms since 1970, by this kiosk's clock. */
+  readonly at: number;
+}
+
+/** This kiosk's default printer and paper. Kept over restarts. */
+export interface PrintChoice {
+  readonly printer: string | null;
+  readonly paper: Paper;
+}
+
+/** The print queue and the printers. The version increases with each change. */
+export interface PrintQueueView {
+  readonly version: number;
+  /** Oldest first, including some that are done. */
+  readonly jobs: readonly PrintJobView[];
+  /** "PDF to a folder" comes last. */
+  readonly printers: readonly PrinterView[];
+  readonly choice: PrintChoice;
+}
+
+/** This kiosk's printer, for the other kiosks. */
+export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
+  const chosen = printers.find(({ name }) => name === choice.printer);
+  return { label: choice.printer === null ? null : (chosen?.label ?? choice.printer), state: chosen?.state ?? 'none' };
+}
+
+/** An unprinted sale of another kiosk. */
+export interface ElsewhereSale extends SaleRef {
+  /** Its kiosk is not reachable from here. */
+  readonly away: boolean;
+}
+
+/** copy: print it again. printed: it was printed. drop: remove it from the queue and cancel it at the spooler. */
+export const PRINT_ANSWERS = ['copy', 'printed', 'drop'] as const;
+export type PrintAnswerKind = (typeof PRINT_ANSWERS)[number];
+
+/** The job may still be printed. */
+export function isOnItsWay({ state }: Pick<PrintJobView, 'state'>): boolean {
+  return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
+}
+
+/** The job waits for a clerk's decision. */
+export function asksClerk({ state }: Pick<PrintJobView, 'state'>): boolean {
+  return state === 'failed' || state === 'unknown';
+}

@@ -1,0 +1,101 @@
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
+import { PAYMENT_KINDS, type PaymentKind } from '../domain/money';
+import { nameIdSchema } from '../domain/site';
+import type { SaleView } from './service';
+
+const SEARCH_SALES_MAX = 200;
+export const searchQuerySchema = z.strictObject({
+  /** A sale id (12.1), a request id, a ticket number or a ticket code. */
+  text: z.string().trim().max(512).optional(),
+  event: nameIdSchema.optional(),
+  /** Time of the sale in [from, to), ms since 1970, by the log's time. */
+  from: z.int().min(0).optional(),
+  to: z.int().min(0).optional(),
+  kiosk: kioskIdSchema.optional(),
+  clerk: z.string().min(1).max(64).optional(),
+  payment: z.enum(PAYMENT_KINDS).optional(),
+  status: z.enum(['live', 'cancelled', 'void']).optional(),
+  shift: z.int().min(1).optional(),
+  /** `next` of the previous page. */
+  before: z.int().min(0).optional(),
+  /** `next` of an earlier search: this one ends where that one did. */
+  until: z.int().min(0).optional(),
+  limit: z.int().min(1).max(SEARCH_SALES_MAX),
+});
+export type SearchQuery = z.infer<typeof searchQuerySchema>;
+
+/** Sales that were found, newest first. */
+export interface SearchPage {
+  readonly sales: readonly SaleView[];
+  /** Where the next page begins; null if there is none. */
+  readonly next: number | null;
+  /** How long the search took. */
+  readonly tookMs: number;
+}
+
+export const reportQuerySchema = z.strictObject({
+  event: nameIdSchema.optional(),
+  from: z.int().min(0).optional(),
+  to: z.int().min(0).optional(),
+});
+export type ReportQuery = z.infer<typeof reportQuerySchema>;
+
+/** What was sold in a period, and what was returned in it (`back`), whenever that was sold. */
+export interface Figures {
+  readonly sales: number;
+  readonly tickets: number;
+  readonly cents: number;
+  /** The number of fully refunded sales. Each counts at the time its last ticket is refunded. */
+  readonly backSales: number;
+  readonly backTickets: number;
+  readonly backCents: number;
+}
+
+export interface EventFigures extends Figures {
+  readonly event: string;
+  readonly name: string;
+  readonly capacity: number;
+  readonly remaining: number;
+  readonly categories: readonly (Figures & { readonly category: string; readonly name: string })[];
+}
+
+/** Computed from the log, as far as this kiosk has applied it. */
+export interface SalesReport {
+  readonly applied: Slot;
+  readonly totals: Figures;
+  readonly events: readonly EventFigures[];
+  /** Hours with sales or returns, in the site's time zone, oldest first; `from` is in ms since 1970. */
+  readonly hours: readonly (Figures & { readonly from: number })[];
+  readonly kiosks: readonly (Figures & { readonly kiosk: KioskId; readonly name: string })[];
+  readonly clerks: readonly (Figures & { readonly clerk: string; readonly name: string })[];
+  readonly payments: readonly (Figures & { readonly payment: PaymentKind })[];
+}
+
+/** An entry of the log that changed the members. */
+export interface MembershipChange {
+  readonly slot: Slot;
+  readonly kind: 'founding' | 'configuration' | 'recovery';
+  /** For example `add 4`. Null for a founding or a recovery, or if this kiosk lacks that part of the log. */
+  readonly change: string | null;
+  readonly members: readonly KioskId[];
+  readonly generation: number;
+  readonly clerk: string | null;
+  readonly kiosk: KioskId | null;
+  readonly at: number | null;
+}
+
+export const exportSchema = z.discriminatedUnion('what', [
+  z.strictObject({ what: z.literal('sales'), query: searchQuerySchema.omit({ before: true, until: true, limit: true }) }),
+  z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
+  z.strictObject({ what: z.literal('shifts') }),
+]);
+export type ExportQuery = z.infer<typeof exportSchema>;
+
+/** Comma-separated values (RFC 4180), with a byte order mark for spreadsheets. */
+export interface CsvFile {
+  /** Suggested name of the file. */
+  readonly name: string;
+  readonly text: string;
+  readonly rows: number;
+}

@@ -1,0 +1,18 @@
+import { z } from 'zod';
+import { COMMANDS, changesState } from '../commands';
+
+const [first, ...others] = COMMANDS.map(({ request }) => request);
+export const requestSchema = z.discriminatedUnion('op', [first!, ...others]);
+/** A request of a clerk or operator: from the window, its console or the command-line client. */
+export type Request = z.infer<typeof requestSchema>;
+export type Operation = Request['op'];
+
+/** A request that changes the state of the site. It may have an id; its answers always do. */
+export type ChangingRequest = Extract<Request, { id?: unknown }>;
+
+/** A request of the page. Each change has an id, so that it takes effect once however often it is sent. */
+export type PageRequest = Exclude<Request, ChangingRequest> | (ChangingRequest & { readonly id: string });
+
+export function isChanging(request: Request): request is ChangingRequest {
+  return changesState(request.op);
+}

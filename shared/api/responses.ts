@@ -1,0 +1,279 @@
+import type { KioskId, Slot } from '../ballot';
+import type { GoodAnswer, GoodResult } from '../commands';
+import type { EventAction } from '../commands/event';
+import type { Hold, RequestId } from '../commands/fields';
+import type { HoldAction } from '../commands/hold';
+import type { ReportedSale } from '../commands/settle';
+import type { ShiftAction } from '../commands/shift';
+import type { Permission } from '../constants';
+import type { Paid } from '../domain/payment';
+import type { Note, Numbers } from '../domain/reserves';
+import type { CategorySpec, EventSpec } from '../domain/site';
+import type { Said } from '../i18n/messages';
+import type { Command, HeldBack, Value } from '../log/values';
+
+/** Why an applied command was refused. This is final, and the same at every kiosk. */
+export type AppliedReason =
+  | 'sold_out'
+  | 'not_enough'
+  /** The one reason that is not final: reserves have to come back first. The kiosk tries again, and no client hears of it. */
+  | 'lent'
+  | 'closed'
+  | 'cancelled'
+  | 'withdrawn'
+  | 'expired'
+  | 'printed'
+  | 'unknown_sale'
+  /** The hold has ended, or all its tickets were sold. */
+  | 'unknown_hold'
+  | 'already_void'
+  | 'id_reused'
+  | 'unknown_event'
+  | 'unknown_category'
+  | 'change_pending'
+  | 'unknown_kiosk'
+  | 'not_allowed'
+  /** The payment does not fit the total, for example too little cash. */
+  | 'not_paid'
+  /** The amount is not the one that the customer was told. */
+  | 'price_changed'
+  /** The shift is not open. */
+  | 'no_shift'
+  /** Somebody was already admitted with this ticket. */
+  | 'already_used'
+  /** Nobody is inside with this ticket. */
+  | 'not_inside'
+  /** Only a manager undoes a scan after a minute, or that of another clerk. Or a hold would end before it begins. */
+  | 'too_late'
+  /** The ticket is for an event that this gate doesn't let in now. It is not used up. */
+  | 'wrong_event'
+  /** Not a ticket code of this site. */
+  | 'bad_code'
+  | 'unknown_clerk';
+/** Why a kiosk or client gives no answer from the log. After `timeout` the outcome is unknown. */
+export type LocalReason =
+  | 'bad_request'
+  | 'faulty'
+  | 'unreachable'
+  | 'no_majority'
+  | 'timeout'
+  /** Nobody is signed in at the window, or the screen is locked. */
+  | 'signed_out'
+  /** The clerk may not do this. A manager's PIN helps. */
+  | 'not_permitted'
+  | 'wrong_pin';
+export type Reason = AppliedReason | LocalReason;
+
+export interface SoldItem {
+  readonly event: string;
+  readonly category: string;
+  readonly n: number;
+  readonly tickets: readonly number[];
+}
+
+/** When and where somebody was admitted with a ticket. */
+export interface Admission {
+  readonly kiosk: KioskId;
+  readonly clerk: string;
+  /** ms since 1970, by that kiosk's clock. */
+  readonly at: number;
+  readonly slot: Slot;
+}
+
+/** When and where a sale was undone. */
+export type Undoing = Admission;
+
+/** The result of closing a shift, in cents. */
+export interface Counted {
+  /** Number of the Z report. The whole site counts them without gaps. */
+  readonly z: number;
+  readonly expected: number;
+  readonly counted: number;
+  readonly difference: number;
+}
+
+/** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
+export type CommandResult =
+  | GoodResult
+  | {
+      readonly ok: false;
+      readonly op: Command['op'];
+      readonly reason: AppliedReason;
+      readonly message: string;
+      /** The message as code and values, for a window in another language. */
+      readonly said: Said;
+      readonly remaining?: number;
+      /** lent: the reserves that are recalled. */
+      readonly reserves?: readonly string[];
+      /** already_used: the first admission. */
+      readonly first?: Admission;
+      /** wrong_event: the event on the ticket. */
+      readonly event?: string;
+      readonly duplicate?: true;
+    };
+
+export interface ProgressAnswer {
+  readonly ok: true;
+  readonly op: 'add_kiosk' | 'change';
+  readonly requestId: RequestId;
+  readonly kiosk: KioskId;
+  readonly progress: 'contacting' | 'catching_up' | 'voting';
+  readonly percent: number;
+}
+
+export interface CategoryState extends CategorySpec {
+  /** How many tickets its quota leaves; absent without a quota. */
+  readonly left?: number;
+}
+
+export interface EventState extends Omit<EventSpec, 'categories'> {
+  /** The categories on sale. */
+  readonly categories: readonly CategoryState[];
+  readonly sold: number;
+  readonly remaining: number;
+  readonly open: boolean;
+  /** How many people are inside; absent for none. */
+  readonly inside?: number;
+  /** Its sales ended by themselves. */
+  readonly ended?: true;
+  /** It does not take place. */
+  readonly cancelled?: true;
+  /** Tickets that are held for somebody, the oldest first; absent for none. They do not count as remaining. */
+  readonly holds?: readonly Hold[];
+  /** A manager opened it again after it was over, so its sales no longer end by themselves. */
+  readonly reopened?: true;
+  /** How many of the remaining tickets are in reserves; absent for none. */
+  readonly lent?: number;
+  /** Number of tickets that a lost kiosk or a lost part of the log may have sold. They are not on sale. */
+  readonly heldBack?: number;
+  /** The highest free number is sold first, since a recovery. */
+  readonly downward?: boolean;
+}
+
+/** A change of events, clerks, shifts or holds, without secrets. */
+export type LoggedAction =
+  | { readonly op: 'event'; readonly action: EventAction }
+  | {
+      readonly op: 'clerk';
+      readonly action: {
+        readonly kind: 'add' | 'change';
+        readonly target: string;
+        readonly name?: string | undefined;
+        readonly permissions?: readonly Permission[] | undefined;
+        readonly active?: boolean | undefined;
+        readonly newPin: boolean;
+      };
+    }
+  | { readonly op: 'shift'; readonly action: ShiftAction }
+  | { readonly op: 'hold'; readonly action: HoldAction };
+
+export interface LoggedCommand {
+  readonly requestId: RequestId;
+  readonly kiosk: KioskId;
+  readonly op: Command['op'];
+  /** cancel: the cancelled request. */
+  readonly target?: RequestId;
+  /** void, print and confirm: the sale. */
+  readonly sale?: string;
+  /** print: the receipt, no tickets. */
+  readonly receipt?: true;
+  /** confirm: no paper came out. */
+  readonly missing?: true;
+  /** void: the clerk's reason. */
+  readonly reason?: string;
+  /** buy: total number of tickets, and the event of the first item. */
+  readonly n?: number;
+  readonly event?: string;
+  readonly items?: readonly { readonly event: string; readonly category: string; readonly n: number }[];
+  /** What was asked for, in words, if no other field has it: for example `add 4` or `close match`. */
+  readonly change?: string;
+  /** event, clerk, shift and hold: the same as data, for a screen in any language. */
+  readonly action?: LoggedAction;
+  /** settle and write-off. */
+  readonly reserve?: string;
+  /** admit: the ticket. */
+  readonly number?: number;
+  readonly clerk: string;
+  /** The manager who approved it with a PIN. */
+  readonly approver?: string;
+  readonly at: number;
+  readonly result: {
+    readonly ok: boolean;
+    readonly sale?: string;
+    readonly tickets?: readonly number[];
+    readonly items?: readonly SoldItem[];
+    readonly total?: number;
+    readonly payment?: Paid;
+    readonly shift?: number | null;
+    readonly hold?: string;
+    /** lend: the new reserve and its numbers. */
+    readonly reserve?: string;
+    readonly lent?: readonly Numbers[];
+    /** settle and import. */
+    readonly sales?: readonly ReportedSale[];
+    readonly notes?: readonly Note[];
+    /** settle and write-off: numbers that are on sale again, or stay out of sale. */
+    readonly freed?: readonly Numbers[];
+    readonly heldBack?: readonly Numbers[];
+    /** shift: the result of closing it. */
+    readonly closed?: Counted;
+    /** admit, already_used: the first admission. */
+    readonly first?: Admission;
+    /** print: 0 is the original, n is COPY n. */
+    readonly copies?: readonly number[];
+    readonly reason?: AppliedReason;
+    readonly duplicate?: true;
+  };
+}
+
+/** A committed entry, as `show` returns it. */
+export interface LogEntryView {
+  readonly slot: Slot;
+  readonly ballot: string;
+  readonly kind: Value['kind'];
+  readonly commands: readonly LoggedCommand[];
+  readonly members?: readonly KioskId[];
+  readonly events?: readonly { readonly id: string; readonly capacity: number }[];
+  readonly generation?: number;
+  /** recovery: tickets up to these numbers, in the order of selling, are not sold again. */
+  readonly heldBack?: HeldBack;
+  /** version: the version of commands that may follow. */
+  readonly version?: number;
+  /** configuration: the first slot that its members decide. */
+  readonly inForce?: Slot;
+}
+
+export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' | 'removed' | 'faulty';
+
+export interface Refusal {
+  readonly ok: false;
+  /** The operation; the first word of a line that can't be parsed. */
+  readonly op: string;
+  /** Set for every command that changes the state. */
+  readonly requestId?: RequestId;
+  readonly reason: Reason;
+  readonly message: string;
+  /** The message as code and values, for a window in another language. Absent if only clients see it. */
+  readonly said?: Said;
+  /** not_permitted: a manager with this permission can approve it with a PIN. */
+  readonly needs?: Permission;
+  readonly remaining?: number;
+  /** already_used: the first admission. */
+  readonly first?: Admission;
+  /** wrong_event: the event on the ticket. */
+  readonly event?: string;
+  /** already_void or cancelled, for a scanned ticket: when and where its sale was undone. */
+  readonly undone?: Undoing;
+}
+
+/** The final answer to a request. */
+export type Answer = GoodAnswer | Refusal;
+
+/** Exit status of the client for an answer. A prompt exits with the highest one. */
+export function exitStatus(answer: Answer): 0 | 1 | 2 | 3 | 4 {
+  if (answer.ok) return 0;
+  if (answer.reason === 'bad_request') return 2;
+  if (answer.reason === 'unreachable') return 3;
+  if (answer.reason === 'timeout') return 4;
+  return 1;
+}

@@ -1,0 +1,197 @@
+import type { KioskId, Slot } from '../ballot';
+import type { Paid } from '../domain/payment';
+import type { OwnReserve, ReserveView } from '../domain/reserves';
+import type { Said } from '../i18n/messages';
+import type { Command } from '../log/values';
+import type { ChosenPrinter } from './printing';
+import type { Request } from './requests';
+import type { Answer, EventState, LogEntryView, ProgressAnswer, Role, SoldItem } from './responses';
+import type { Approval, SessionView } from './session';
+
+/** Whether a kiosk can sell. starting: it has just started, and does not know yet whom it reaches. */
+export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
+
+/** What a kiosk waits for before the site is founded. */
+export type FoundingWait =
+  | { readonly kind: 'connecting' }
+  /** It has lost its data, and reaches no kiosk with data. */
+  | { readonly kind: 'no_sales' }
+  | { readonly kind: 'founding'; readonly awaited: readonly KioskId[] }
+  /** The founders have signed different lists. */
+  | { readonly kind: 'disagreement'; readonly said: Said };
+
+/** Why a kiosk can't sell. `notSellingText` makes a sentence of it. */
+export type NotSelling =
+  | FoundingWait
+  | { readonly kind: 'problem'; readonly said: Said }
+  /** It waits for the network, the clock or a port, and continues by itself. */
+  | { readonly kind: 'hindrance'; readonly said: Said }
+  | { readonly kind: 'removed'; readonly slot: Slot }
+  | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
+  | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
+  | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
+
+export interface KioskOnScreen {
+  readonly id: KioskId;
+  readonly name: string;
+  readonly address: string;
+  /** joining: a new configuration is not yet in force. lost: a member that lost its data. none: not linked and no member. */
+  readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
+  readonly leader: boolean;
+  readonly self: boolean;
+  readonly linked: boolean;
+  /** It has every chosen entry up to this slot, as it said last; null if it does not answer. */
+  readonly chosen: Slot | null;
+  /** How many slots it is behind the most advanced kiosk; null if it is not linked. */
+  readonly lag: number | null;
+  /** Time since it was last heard, in steps; null for never since this kiosk started. */
+  readonly heardMs: number | null;
+  /** The kiosks that it says it reaches; null if it does not answer. */
+  readonly reaches: readonly KioskId[] | null;
+  /** Its printer; null if it is not linked or has no window. */
+  readonly printer: ChosenPrinter | null;
+}
+
+/** Validity of this kiosk's certificate. Without a valid one, no other kiosk links with it. */
+export interface CertificateView {
+  /** ms since 1970. */
+  readonly expiresAt: number;
+  /** soon: it expires within EXPIRY_WARNING_MS. */
+  readonly state: 'good' | 'soon' | 'expired';
+}
+
+/** A request whose outcome is unknown. */
+export interface PendingView {
+  readonly requestId: string;
+  readonly op: Command['op'];
+  /** ms since 1970, by this kiosk's clock. */
+  readonly at: number;
+  /** cancel: the request to cancel. */
+  readonly target: string | null;
+}
+
+/** Everything that a kiosk's screen shows. The version increases with each change. */
+export interface KioskView {
+  readonly version: number;
+  readonly kiosk: { readonly id: KioskId; readonly name: string };
+  readonly site: { readonly id: string; readonly place: string; readonly currency: string; readonly timeZone: string };
+  readonly connection: Connection;
+  /** Why it can't sell, as a sentence; null if it can. */
+  readonly reason: string | null;
+  /** The same as data, for a screen in any language. */
+  readonly why: NotSelling | null;
+  readonly role: Role;
+  readonly leader: KioskId | null;
+  readonly ballot: string;
+  /** Number of members that this kiosk reaches, itself included. */
+  readonly reached: number;
+  readonly memberCount: number;
+  readonly events: readonly EventState[];
+  readonly kiosks: readonly KioskOnScreen[];
+  /** Who is signed in at this kiosk's window. */
+  readonly desk: SessionView;
+  readonly applied: Slot;
+  readonly runtime: string;
+  readonly appVersion: string;
+  /** How far this machine's clock is ahead of the time that the site agrees on, in whole minutes as ms; 0 if it is right. */
+  readonly clockOffMs: number;
+  /** Requests that have left this kiosk without an answer. */
+  readonly pending: readonly PendingView[];
+  /** This kiosk lost its data. It may sell, but has no vote until it is readmitted. */
+  readonly lostData: boolean;
+  readonly generation: number;
+  readonly certificate: CertificateView;
+  /** Why this kiosk has failed; null if it has not. */
+  readonly problem: string | null;
+  /** What the operator should correct. The kiosk sells nevertheless. */
+  readonly warnings: readonly Said[];
+  /** Who holds which numbers, as far as the log is known here. */
+  readonly reserves: readonly ReserveView[];
+  /** Null if this kiosk has never asked for a reserve. */
+  readonly reserve: OwnReserve | null;
+}
+
+/** live: some tickets are valid. */
+export type SaleStatus = 'live' | 'cancelled' | 'void';
+
+/** void: it was given back, and is no longer valid. */
+export type TicketState = 'good' | 'used' | 'void';
+
+/** A sale in the log, or in this kiosk's ledger. */
+export interface SaleView {
+  readonly sale: string;
+  readonly requestId: string;
+  readonly slot: Slot;
+  readonly kiosk: KioskId;
+  readonly clerk: string;
+  /** ms since 1970, by the log's time. */
+  readonly at: number;
+  readonly status: SaleStatus;
+  /** Only this kiosk's ledger has it so far. `slot` is that of its reserve. */
+  readonly unreported?: true;
+  readonly total: number;
+  readonly payment: Paid;
+  /** The shift in which it was sold; null for none. */
+  readonly shift: number | null;
+  /** How often the receipt was claimed for printing. */
+  readonly receipts: number;
+  /** How tickets were given back, oldest first. */
+  readonly undone: readonly {
+    readonly at: number;
+    readonly slot: Slot;
+    readonly kiosk: KioskId;
+    readonly clerk: string;
+    readonly approver: string | null;
+    readonly reason: string | null;
+    /** The refund in cents. */
+    readonly total: number;
+    readonly items: readonly SoldItem[];
+  }[];
+  readonly items: readonly {
+    readonly event: string;
+    readonly eventName: string;
+    /** The event does not take place. */
+    readonly cancelled?: true;
+    readonly starts: string | null;
+    readonly category: string;
+    readonly categoryName: string;
+    /** Cents for one ticket. */
+    readonly price: number;
+    readonly tickets: readonly number[];
+    /** How often each ticket was claimed for printing. */
+    readonly printed: readonly number[];
+    /** Whether each ticket was printed for certain. */
+    readonly confirmed: readonly boolean[];
+    readonly states: readonly TicketState[];
+  }[];
+}
+
+/** Identifies a sale without its details. */
+export type SaleRef = Pick<SaleView, 'sale' | 'requestId' | 'kiosk'>;
+
+export interface LogPageView {
+  readonly entries: readonly LogEntryView[];
+  readonly firstSlot: Slot;
+  readonly applied: Slot;
+}
+
+/** Who makes a request: the operator, who may do everything, or the clerk at the window, maybe with a manager's PIN. */
+export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; readonly approval: Approval | null };
+
+/** The API of a running kiosk, for its window and the command-line client. */
+export interface KioskService {
+  /** The currency of all amounts. */
+  readonly currency: string;
+  /**
+   * Carries out a request if the actor may make it. Never throws: a refusal is an answer. `exit` and `stop` are answered first. A clerk's
+   * change never times out: it resolves when its outcome is final.
+   */
+  handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer>;
+  view(): KioskView;
+  /** Calls the listener after changes of the view. Returns a function that ends the subscription. */
+  subscribe(listener: (view: KioskView) => void): () => void;
+  /** At most `limit` applied entries from slot `from` on. */
+  log(from: Slot, limit: number): Promise<LogPageView>;
+  /** A sale in the log or in this kiosk's ledger, or null. */
+  sale(id: string): SaleView | null;
+}

@@ -1,0 +1,42 @@
+import { z } from 'zod';
+import { type ClerkView, clerkIdSchema } from '../domain/clerks';
+import type { ShiftView } from '../domain/shifts';
+import type { Said } from '../i18n/messages';
+
+/** Who is signed in at a kiosk's window, and what the sign-in screen needs. */
+export interface SessionView {
+  /**
+   * - set_up: the site has no clerks yet. Everybody is the operator, and can create the first manager.
+   * - signed_out: nobody is signed in.
+   * - locked: the clerk went away. The cart stays, and a PIN unlocks the screen.
+   */
+  readonly state: 'set_up' | 'signed_out' | 'locked' | 'signed_in';
+  /** The clerk who is signed in, also while the screen is locked. */
+  readonly clerk: ClerkView | null;
+  /** The clerk's open shift at this kiosk; without one nothing can be sold. */
+  readonly shift: ShiftView | null;
+  /** All clerks of the site, including former ones. */
+  readonly clerks: readonly ClerkView[];
+  /** A demo site: each window begins with a signed-in clerk and an open shift. */
+  readonly demo: boolean;
+}
+
+export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
+
+/** The answer to a PIN. */
+export type SignIn =
+  | { readonly ok: true }
+  | {
+      readonly ok: false;
+      readonly reason: 'wrong_pin' | 'unknown_clerk' | 'wait' | 'faulty';
+      readonly message: string;
+      readonly said: Said;
+      /** After too many wrong PINs: milliseconds until the next one is checked. */
+      readonly waitMs?: number;
+    };
+
+/** A manager's PIN, for a request that the clerk may not make alone. */
+export interface Approval {
+  readonly clerk: string;
+  readonly pin: string;
+}

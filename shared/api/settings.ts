@@ -1,0 +1,21 @@
+import { z } from 'zod';
+import { nameIdSchema } from '../domain/site';
+
+const MAX_LOCK_MINUTES = 120;
+
+/** Settings of one kiosk's window. They are stored on this machine only. */
+export const settingsSchema = z.strictObject({
+  /** Null for the system's language, or English if that has no texts. */
+  language: z.enum(['en', 'de']).nullable(),
+  /** `system` follows the desktop's theme and contrast. */
+  theme: z.enum(['system', 'light', 'dark', 'contrast']),
+  /** The screen is locked after this many minutes without input; 0 for never. */
+  lockMinutes: z.int().min(0).max(MAX_LOCK_MINUTES),
+  /** A sale prints its tickets at once. Otherwise they are shown first. */
+  printsAtOnce: z.boolean(),
+  /** Sounds say whether a sale or a scan was good. */
+  sound: z.boolean(),
+  /** The event that this gate lets in; null for the events of today. */
+  gate: nameIdSchema.nullable(),
+});
+export type Settings = z.infer<typeof settingsSchema>;

@@ -1,0 +1,54 @@
+import { z } from 'zod';
+import { requestIdSchema, saleIdSchema } from '../commands/fields';
+import { MAX_ITEMS_PER_BUY } from '../constants';
+import { centsSchema, paymentSchema } from '../domain/payment';
+import { nameIdSchema } from '../domain/site';
+
+/** More than a buy may have, so that the screen can point out the mistake. */
+const MAX_LINE = 999;
+
+const cartLineSchema = z.strictObject({
+  event: nameIdSchema,
+  category: nameIdSchema,
+  n: z.int().min(1).max(MAX_LINE),
+  /** What the customer was told for one ticket, in cents. */
+  price: centsSchema,
+});
+/** A number of tickets of one category. */
+export type CartLine = Readonly<z.infer<typeof cartLineSchema>>;
+
+const orderSchema = z.strictObject({
+  items: z.array(cartLineSchema).min(1).max(MAX_ITEMS_PER_BUY),
+  payment: paymentSchema,
+  /** The total that the customer was told, in cents. */
+  expects: centsSchema,
+  /** The hold that the tickets come from. */
+  hold: saleIdSchema.optional(),
+});
+/** The contents of one buy. */
+export type Order = Readonly<z.infer<typeof orderSchema>>;
+
+const pendingSaleSchema = z.strictObject({
+  id: requestIdSchema,
+  order: orderSchema,
+});
+/** A sale without an answer so far. Retries have the same request id. */
+export type PendingSale = Readonly<z.infer<typeof pendingSaleSchema>>;
+
+const tenderSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('cash'), given: z.int().min(0).nullable() }),
+  z.strictObject({ kind: z.literal('card'), cash: z.int().min(0) }),
+]);
+
+export const tillSchema = z.strictObject({
+  cart: z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY),
+  /** The hold that the tickets in the cart come from. */
+  hold: saleIdSchema.nullable(),
+  /** How the customer is going to pay. */
+  tender: tenderSchema,
+  pending: pendingSaleSchema.nullable(),
+  /** The last sale, which stays on the screen until the next one begins. */
+  last: saleIdSchema.nullable(),
+});
+/** The cart and the open sale of a window. The main process keeps them while the page reloads or the screen is locked. */
+export type Till = Readonly<z.infer<typeof tillSchema>>;

@@ -1,0 +1,69 @@
+import type { Request } from '../api/requests';
+import type { Definition } from './definition';
+import { requestIdSchema } from './fields';
+import { COMMANDS, changesState } from './index';
+import { CHANGING_OPTIONS, ParseError } from './parsing';
+import { closest, quoted } from './typedText';
+
+/** A typed line as a request, or an error message. */
+export type ParsedLine =
+  | { readonly ok: true; readonly request: Request }
+  | {
+      readonly ok: false;
+      /** The first word. */
+      readonly op: string;
+      readonly message: string;
+      /** The request id in the line, if it is valid. */
+      readonly id?: string;
+    };
+
+/** The commands that can be typed. */
+const TYPED: readonly Definition[] = COMMANDS.filter((definition) => 'parse' in definition);
+const HELP_COLUMN = 33;
+
+/** The text of `help`. */
+export const HELP_TEXT = TYPED.flatMap(({ help = [] }) => help)
+  .flatMap(({ use, does }) =>
+    use.length < HELP_COLUMN ? [`${use.padEnd(HELP_COLUMN)}${does}`] : [use, `${' '.repeat(HELP_COLUMN)}${does}`],
+  )
+  .join('\n');
+
+/** The names of all commands that can be typed. */
+export const COMMAND_NAMES: readonly string[] = TYPED.map(({ op }) => op);
+
+/** The options of each command. */
+export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
+  TYPED.map(({ op, help = [] }) => {
+    const used = help.flatMap(({ use }) => use.match(/--[a-z-]+/g) ?? []);
+    return [op, [...new Set([...used, ...(changesState(op) ? CHANGING_OPTIONS.map((option) => `--${option}`) : [])])]];
+  }),
+);
+
+/** Parses a typed line; null for an empty one. @param currency of its amounts @throws CurrencyNeeded if it has any, and no currency is given */
+export function parseLine(line: string, currency: string | null): ParsedLine | null {
+  const [op, ...words] = line.split(/\s+/).filter(Boolean);
+  if (op === undefined) return null;
+  try {
+    const known = TYPED.find((definition) => definition.op === op);
+    if (known?.parse === undefined) throw new ParseError(unknownCommand(op));
+    return { ok: true, request: known.parse(words, currency) as Request };
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    const id = changesState(op) ? givenId(words) : undefined;
+    return { ok: false, op, message: error.message, ...(id === undefined ? {} : { id }) };
+  }
+}
+
+/** The request id in a line that has another error. */
+function givenId(words: readonly string[]): string | undefined {
+  const at = words.findIndex((word) => word === '--id' || word.startsWith('--id='));
+  if (at === -1) return undefined;
+  const word = words[at]!;
+  const id = requestIdSchema.safeParse(word === '--id' ? words[at + 1] : word.slice('--id='.length));
+  return id.success ? id.data : undefined;
+}
+
+function unknownCommand(op: string): string {
+  const near = closest(op, COMMAND_NAMES);
+  return `there is no command ${quoted(op)}; ${near === null ? 'try help' : `did you mean ${near}?`}`;
+}

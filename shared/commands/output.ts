@@ -1,0 +1,66 @@
+import type { Answer, LogEntryView, LoggedCommand, ProgressAnswer } from '../api/responses';
+import { reserveLine } from '../i18n/reserveText';
+import { definitionOf, loggedDefinitionOf } from './index';
+import { type ShowAnswer, show } from './show';
+
+/** Width of the column with `founding` or `kiosk 12`. */
+const WHO_WIDTH = 8;
+
+/** An answer as text, without a final newline. @param currency the site's */
+export function answerText(answer: Answer, currency: string): string {
+  if (answer.ok && answer.op === 'show') return [...showLines(answer, currency)].join('\n');
+  if (!answer.ok)
+    return `${answer.op}: ${answer.reason}: ${answer.message}${answer.requestId === undefined ? '' : ` (${answer.requestId})`}`;
+  return definitionOf(answer.op).answerText(answer as never, currency);
+}
+
+const PROGRESS_WORDS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
+
+export function progressText(progress: ProgressAnswer): string {
+  return `kiosk ${progress.kiosk}: ${PROGRESS_WORDS[progress.progress]} ${progress.percent} %`;
+}
+
+/** The lines of `show`: the state, then one per hold, reserve, alarm and entry. */
+export function* showLines(answer: ShowAnswer, currency: string): Generator<string> {
+  yield show.answerText(answer);
+  for (const { id: event, holds = [] } of answer.state.events)
+    for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
+  for (const reserve of answer.state.reserves ?? []) yield reserveLine(reserve);
+  for (const alarm of answer.state.alarms ?? []) yield `alarm: ${alarm}`;
+  for (const entry of answer.log) yield entryLine(entry, currency);
+}
+
+/** A committed entry as a line. */
+export function entryLine(entry: LogEntryView, currency: string): string {
+  const head = `${entry.slot}  ${entry.ballot}`;
+  const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? WHO_WIDTH : 0)).join('; ');
+  const members = (entry.members ?? []).join(' ');
+  switch (entry.kind) {
+    case 'founding': {
+      const events = (entry.events ?? []).map(({ id, capacity }) => `${id} (${capacity})`).join(', ');
+      return `${head}  ${'founding'.padEnd(WHO_WIDTH)}  members ${members}, event${entry.events?.length === 1 ? '' : 's'} ${events}`;
+    }
+    case 'no-op':
+      return `${head}  no-op`;
+    case 'configuration':
+      return `${head}  ${commands}, members ${members}${entry.inForce === undefined ? '' : `, in force from slot ${entry.inForce}`}`;
+    case 'batch':
+      return `${head}  ${commands || `${'time'.padEnd(WHO_WIDTH)}  sales or a hold ended`}`;
+    case 'version':
+      return `${head}  version   commands of version ${entry.version ?? '?'} may follow`;
+    case 'recovery': {
+      const held = (entry.heldBack ?? []).map(({ event, upTo }) => `, ${event} up to number ${upTo} not sold again`).join('');
+      return `${head}  recovery  generation ${entry.generation ?? '?'} begins, members ${members}${held}`;
+    }
+  }
+}
+
+/** @param width width of the first column */
+function commandText(command: LoggedCommand, currency: string, width: number): string {
+  const who = `kiosk ${command.kiosk}`.padEnd(width);
+  const { result } = command;
+  const id = `(${command.requestId}${result.duplicate ? ', duplicate' : ''})`;
+  const refused = result.reason ?? 'refused';
+  const { askedText, doneText } = loggedDefinitionOf(command.op);
+  return `${who}  ${askedText(command, currency)} -> ${result.ok ? doneText(command, currency) : refused} ${id}`;
+}

@@ -1,0 +1,36 @@
+import { z } from 'zod';
+import { PERMISSIONS, type Permission } from '../constants';
+import { nameIdSchema } from './site';
+
+/** Gives commands with the local client: the owner of the process, who may do everything and needs neither PIN nor shift. */
+export const OPERATOR = 'operator';
+
+/** Most clerks of a site, including former ones. */
+export const MAX_CLERKS = 1_000;
+
+export const pinSchema = z.string().regex(/^\d{4,12}$/, 'must be 4 to 12 digits');
+export const clerkNameSchema = z.string().trim().min(1).max(60);
+export const permissionsSchema = z.array(z.enum(PERMISSIONS)).max(PERMISSIONS.length);
+export const clerkIdSchema = nameIdSchema.refine((id) => id !== OPERATOR, `${OPERATOR} is whoever owns the kiosk's process, and no clerk`);
+
+/** A PIN in the log: hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
+export const pinHashSchema = z.strictObject({
+  /** log2 of scrypt's cost. */
+  cost: z.int().min(10).max(20),
+  salt: z.string().regex(/^[0-9a-f]{32}$/),
+  key: z.string().regex(/^[0-9a-f]{64}$/),
+});
+export type PinHash = z.infer<typeof pinHashSchema>;
+
+/** A clerk in the replicated state. */
+export interface Clerk {
+  readonly id: string;
+  readonly name: string;
+  readonly permissions: readonly Permission[];
+  /** False for a former clerk, who can't sign in. Old sales still refer to them. */
+  readonly active: boolean;
+  readonly pin: PinHash;
+}
+
+/** A clerk without the PIN, for screens. */
+export type ClerkView = Omit<Clerk, 'pin'>;

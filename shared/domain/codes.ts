@@ -1,0 +1,16 @@
+import type { Said } from '../i18n/messages';
+
+/** Every ticket code begins with this. Like the rest of the code, it has only capital letters and digits. */
+export const CODE_PREFIX = 'QK2';
+
+/** The contents of a valid ticket code. */
+export interface TicketCode {
+  readonly event: string;
+  readonly number: number;
+  readonly sale: string;
+  /** Must be the secret of the sale. */
+  readonly secret: number;
+}
+
+/** The result of checking a code's form and signature, without the log. */
+export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: Said };

@@ -1,0 +1,188 @@
+import { z } from 'zod';
+import { incarnationSchema, type KioskId, kioskIdSchema } from '../ballot';
+import { commandFields, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../commands/fields';
+import { MAX_CAPACITY, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { PAYMENT_KINDS } from './money';
+import { centsSchema } from './payment';
+import { categorySchema, nameIdSchema } from './site';
+
+/** Most sales in one `settle`, so that an entry stays small on a slow network. */
+export const REPORTED_MAX = 25;
+
+const numberSchema = z.int().min(1).max(MAX_CAPACITY);
+
+/** Ticket numbers that the log has lent to one incarnation of a kiosk. See docs/reserves.md. */
+export const reserveSchema = z.strictObject({
+  id: reserveIdSchema,
+  kiosk: kioskIdSchema,
+  incarnation: incarnationSchema,
+  /** Serial number of the kiosk's certificate. If it is revoked, the reserve counts as stolen. */
+  certificate: z.string().max(40),
+  /** When it was lent, in ms since 1970. */
+  since: z.int().min(0),
+  /** The numbers of a reserve that is not open are held back. */
+  state: z.enum(['open', 'written_off', 'stolen']),
+  items: z.array(
+    z.strictObject({
+      event: nameIdSchema,
+      /** The lowest number that was lent. */
+      first: numberSchema,
+      /** The numbers that are not reported as sold, ascending. */
+      tickets: z.array(numberSchema),
+      /** After a recovery: numbers that the lost part of the log may have taken back and sold. They are never freed. */
+      unsure: z.array(numberSchema),
+    }),
+  ),
+});
+export type Reserve = z.infer<typeof reserveSchema>;
+
+/** What was printed of a sale. Tickets are in the order of its items. */
+const marksSchema = z.strictObject({
+  claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
+  confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
+  receipts: z.int().min(0),
+});
+export type Marks = z.infer<typeof marksSchema>;
+
+/** A sale that a kiosk made alone, from its reserve. */
+export const reserveSaleSchema = z.strictObject({
+  /** Its final name. The first sale of reserve 12.3 is 12.3001. */
+  sale: saleIdSchema,
+  requestId: requestIdSchema,
+  kiosk: kioskIdSchema,
+  clerk: commandFields.clerk,
+  /** ms since 1970, as far as that kiosk knew. */
+  at: commandFields.at,
+  shift: shiftNumberSchema.nullable(),
+  secret: saleSecretSchema,
+  payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
+  /** Tickets of the first item's event that were left in the reserve. */
+  remaining: z.int().min(0).max(MAX_CAPACITY),
+  items: z
+    .array(
+      z.strictObject({
+        event: nameIdSchema,
+        category: nameIdSchema,
+        price: categorySchema.shape.price,
+        tickets: z.array(numberSchema).min(1).max(MAX_TICKETS_PER_BUY),
+      }),
+    )
+    .min(1)
+    .max(MAX_ITEMS_PER_BUY),
+  marks: marksSchema,
+  /** The request had left the kiosk without an answer, and that try was given up. The report cancels it if it was chosen. */
+  gaveUp: z.literal(true).optional(),
+});
+export type ReserveSale = z.infer<typeof reserveSaleSchema>;
+
+/** The items of the buy that made a sale. */
+export function askedItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
+  return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
+}
+
+/** The ledger has what a kiosk did with its reserves. Records are only appended, and kept all season. */
+export const ledgerRecordSchema = z.discriminatedUnion('t', [
+  /** Written before the first `lend`, so that a kiosk with a reserve always has a ledger. `uid` is the site's. */
+  z.strictObject({ t: z.literal('begun'), uid: z.string() }),
+  /** All is settled, and there is nothing to borrow. The kiosk sells nothing alone before it has written `begun` again. */
+  z.strictObject({ t: z.literal('ended') }),
+  z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema }),
+  /** A print claim with its answer (`copies`), or a confirmation; and the sale's marks after it. */
+  z.strictObject({
+    t: z.literal('page'),
+    requestId: requestIdSchema,
+    sale: saleIdSchema,
+    copies: z.array(z.int().min(0)).optional(),
+    marks: marksSchema,
+  }),
+  /** This reserve sells and prints nothing more. */
+  z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
+  /** Records may be missing before this one. Every reserve that is not closed is lost: the kiosk neither sells nor frees its numbers. */
+  z.strictObject({ t: z.literal('lost') }),
+  /** This reserve was requested after the last `lost`, so the ledger is complete for it and for all later ones. */
+  z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
+]);
+export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
+
+/** What a starting kiosk finds of its ledger. */
+export interface FoundLedger {
+  readonly records: readonly LedgerRecord[];
+  /** What the counter outside the data folder says; null if there is none. */
+  readonly counted: number | null;
+  /** False if the data folder is a copy. */
+  readonly original: boolean;
+  /** True if the journal's own counter outside the data folder confirms that the journal lacks nothing. */
+  readonly journalIsCurrent: boolean;
+}
+
+/** Why a ledger may lack sales, and what the kiosk loses by that. */
+export interface LedgerFault {
+  /** The end of a sentence about the ledger. */
+  readonly reason: string;
+  /** reserve: the kiosk appends a `lost` record and keeps its vote. folder: it sets all its data aside. */
+  readonly loses: 'reserve' | 'folder';
+}
+
+/** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
+export function ledgerFault({ records, counted, original, journalIsCurrent }: FoundLedger): LedgerFault | null {
+  // This proves that the folder has lost data, and outweighs the journal's counter, which is not synced.
+  if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
+  if (records.length === 0) return null;
+  const loses = journalIsCurrent ? 'reserve' : 'folder';
+  // A folder without a reserve may be moved to another disk.
+  if (!original && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', loses };
+  return counted === null ? { reason: 'has no counter outside the data folder', loses } : null;
+}
+
+const sale = saleIdSchema;
+
+/** What happened between a sale from a reserve and its report. `reserveWords.ts` has a sentence for each kind. */
+export const noteSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
+  /** The same request made another sale. replaced: that one was this kiosk's unanswered try, and is cancelled now. */
+  z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
+  z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed']), sale }),
+  /** event_lost: a recovery lost the event, so the sale can't be entered. */
+  z.strictObject({ kind: z.enum(['event_cancelled', 'event_lost']), sale, event: nameIdSchema }),
+]);
+export type Note = z.infer<typeof noteSchema>;
+
+/** The reserves in the head of a snapshot. */
+export const reservesSchema = z.strictObject({
+  /** All that are not settled, oldest first. */
+  all: z.array(reserveSchema),
+  /** Each kiosk's newest reserve, settled or not. A kiosk that is being removed gets none before `leavingUntil`, by the log's time. */
+  borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
+  /** The notes that somebody has to act on, with the log's time. */
+  alarms: z.array(z.strictObject({ note: noteSchema, at: z.int().min(0) })),
+});
+export type ReservesState = z.infer<typeof reservesSchema>;
+
+/** Ascending ticket numbers of one event. */
+export interface Numbers {
+  readonly event: string;
+  readonly tickets: readonly number[];
+}
+
+/** A reserve for `show`, `status` and the window. */
+export interface ReserveView {
+  readonly id: string;
+  readonly kiosk: KioskId;
+  /** ms since 1970. */
+  readonly since: number;
+  /** lost: its kiosk was removed or has lost its data. It stays lent until it is written off. */
+  readonly state: Reserve['state'] | 'lost';
+  readonly items: readonly Numbers[];
+}
+
+/** What a kiosk knows of its own reserve. */
+export interface OwnReserve {
+  /** It reaches no leader, and sells from its reserve. */
+  readonly alone: boolean;
+  /** What it can still sell alone. An event that is sold out here has 0; one without a reserve is absent. */
+  readonly left: readonly { readonly event: string; readonly n: number }[];
+  /** Its sales that the log does not have yet, oldest first. */
+  readonly unreported: readonly string[];
+  /** Its last report since it started; null for none. */
+  readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;
+}

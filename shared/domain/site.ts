@@ -1,0 +1,154 @@
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema } from '../ballot';
+import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS, NAME_ID, PAGE_BYTES } from '../constants';
+
+export const nameIdSchema = z.string().regex(NAME_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
+
+export const siteIdSchema = nameIdSchema;
+
+export const categorySchema = z.strictObject({
+  id: nameIdSchema,
+  name: z.string().min(1).max(80),
+  /** In cents of the site's currency; 0 for a free ticket. */
+  price: z.int().min(0).max(MAX_PRICE_CENTS),
+  /** Most tickets of this category. By default only the capacity of the event counts. */
+  quota: z.int().min(1).max(MAX_CAPACITY).optional(),
+});
+export type CategorySpec = z.infer<typeof categorySchema>;
+
+export const eventSchema = z.strictObject({
+  id: nameIdSchema,
+  name: z.string().min(1).max(120),
+  /** Start time, ISO 8601 with offset. Optional. */
+  starts: z.iso.datetime({ offset: true }).optional(),
+  /** By default three hours after the start. */
+  ends: z.iso.datetime({ offset: true }).optional(),
+  /** The last minute of selling. By default when the event is over; without a date, sales never end by themselves. */
+  salesEnd: z.iso.datetime({ offset: true }).optional(),
+  /** People may leave and come back. */
+  reentry: z.boolean().optional(),
+  /** How many tickets each kiosk keeps in reserve, to sell while it is cut off. By default none. */
+  keep: z.int().min(0).max(MAX_KEEP).optional(),
+  /** Number of tickets. All categories share them. */
+  capacity: z.int().min(1).max(MAX_CAPACITY),
+  categories: z.array(categorySchema).min(1).max(20),
+});
+export type EventSpec = z.infer<typeof eventSchema>;
+
+export const hostSchema = z
+  .string()
+  .max(253)
+  .regex(/^[A-Za-z0-9]([A-Za-z0-9.:-]*[A-Za-z0-9])?$|^::1?$/, 'must be a host name or an IP address');
+export const portSchema = z.int().min(1).max(65535);
+
+const kioskSpecSchema = z.strictObject({
+  id: kioskIdSchema,
+  name: z.string().min(1).max(80),
+  host: hostSchema,
+  port: portSchema,
+  /** The kiosk with the highest priority takes over first. */
+  priority: z.int().min(0).max(255).default(0),
+});
+export type KioskSpec = z.infer<typeof kioskSpecSchema>;
+
+function unique<T>(items: readonly T[], key: (item: T) => string | number, what: string, path: string, context: z.RefinementCtx): void {
+  const seen = new Set<string | number>();
+  items.forEach((item, index) => {
+    const id = key(item);
+    if (seen.has(id)) context.addIssue({ code: 'custom', path: [path, index], message: `${what} ${id} appears twice` });
+    seen.add(id);
+  });
+}
+
+function isTimeZone(name: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en', { timeZone: name });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** What all kiosks of a site have in common. The founding entry of the log has it. */
+export const localitySchema = z.strictObject({
+  currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
+  timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
+  place: z.string().max(120),
+});
+export type Locality = Readonly<z.infer<typeof localitySchema>>;
+
+export function localityOf({ currency, timeZone, place }: Locality): Locality {
+  return { currency, timeZone, place };
+}
+
+export const siteSchema = z
+  .strictObject({
+    site: siteIdSchema,
+    /** Random. It tells sites with the same name apart. */
+    uid: z.string().regex(/^[a-z0-9]{8,64}$/, 'must be 8 to 64 of a-z 0-9'),
+    ...localitySchema.shape,
+    /** A demo site: each window begins with a signed-in clerk and an open shift. */
+    demo: z.literal(true).optional(),
+    kiosks: z.array(kioskSpecSchema).min(1).max(255),
+    members: z.array(kioskIdSchema).min(1).max(9),
+    events: z.array(eventSchema).min(1).max(200),
+    /** Serial numbers of revoked certificates. */
+    revoked: z.array(z.string().regex(/^[0-9A-F]{1,40}$/, "must be a certificate's serial number")).optional(),
+  })
+  .superRefine((site, context) => {
+    unique(site.kiosks, (kiosk) => kiosk.id, 'kiosk', 'kiosks', context);
+    unique(site.kiosks, (kiosk) => `${kiosk.host}:${kiosk.port}`, 'address', 'kiosks', context);
+    unique(site.members, (member) => member, 'member', 'members', context);
+    unique(site.events, (event) => event.id, 'event', 'events', context);
+    site.events.forEach((event, index) => {
+      const ids = event.categories.map((category) => category.id);
+      if (new Set(ids).size !== ids.length) {
+        context.addIssue({ code: 'custom', path: ['events', index, 'categories'], message: `a category of ${event.id} appears twice` });
+      }
+    });
+    // The founding entry has all events, and must fit into one message.
+    const bytes = new TextEncoder().encode(JSON.stringify(site.events)).length;
+    if (bytes > PAGE_BYTES) {
+      context.addIssue({
+        code: 'custom',
+        path: ['events'],
+        message: `take ${bytes} bytes, and at most ${PAGE_BYTES} can be agreed on at once`,
+      });
+    }
+    for (const [index, member] of site.members.entries()) {
+      if (!site.kiosks.some((kiosk) => kiosk.id === member)) {
+        context.addIssue({ code: 'custom', path: ['members', index], message: `member ${member} is not among the kiosks` });
+      }
+    }
+  });
+/** The kiosks that sell from one pool. `members`, `events`, and the locality only count at the founding. */
+export type SiteFile = z.infer<typeof siteSchema>;
+
+export type SiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };
+
+/** Parses a site file. An error names the place in the file, for example `events[0].capacity: ...`. */
+export function parseSite(text: string): SiteResult {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    return { ok: false, message: `not valid JSON: ${(error as Error).message}` };
+  }
+  const parsed = siteSchema.safeParse(json);
+  if (parsed.success) return { ok: true, site: parsed.data };
+  return { ok: false, message: parsed.error.issues.map(describeIssue).join('; ') };
+}
+
+/** An error of a schema as text, with its place in the data. */
+export function describeIssue(issue: z.core.$ZodIssue): string {
+  const place = issue.path.reduce<string>(
+    (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${String(step)}` : String(step)),
+    '',
+  );
+  return place ? `${place}: ${issue.message}` : issue.message;
+}
+
+/** The common name in a kiosk's certificate. */
+export function certificateName(kiosk: KioskId): string {
+  return `kiosk-${kiosk}`;
+}

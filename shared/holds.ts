@@ -1,6 +1,0 @@
-import type { Hold } from './commands/fields';
-
-/** How many tickets of an event are held for somebody. */
-export function heldIn({ holds = [] }: { readonly holds?: readonly Hold[] }): number {
-  return holds.reduce((sum, { n }) => sum + n, 0);
-}

@@ -1,0 +1,44 @@
+import type { Note, Numbers, ReserveView } from '../domain/reserves';
+import { type Said, said } from './messages';
+import { ticketRanges } from './ticketText';
+
+// No schemas here: a starting page loads this file.
+
+/** A note as a message for people. */
+export function saidOfNote(note: Note): Said {
+  switch (note.kind) {
+    case 'sold_twice':
+      return said('note_sold_twice', note.number, note.event, note.sale, note.other);
+    case 'repeated':
+      return said('note_repeated', note.sale, note.other);
+    case 'replaced':
+      return said('note_replaced', note.sale, note.other);
+    case 'request_cancelled':
+      return said('note_request_cancelled', note.sale);
+    case 'price_changed':
+      return said('note_price_changed', note.sale);
+    case 'shift_closed':
+      return said('note_shift_closed', note.sale);
+    case 'event_cancelled':
+      return said('note_event_cancelled', note.sale, note.event);
+    case 'event_lost':
+      return said('note_event_lost', note.sale, note.event);
+  }
+}
+
+/** For example "10 of match (11-20)". */
+export function numbersText(items: readonly Numbers[]): string {
+  return items.map(({ event, tickets }) => `${tickets.length} of ${event} (${ticketRanges(tickets)})`).join(', ') || 'nothing';
+}
+
+const STATES: Readonly<Record<ReserveView['state'], string>> = {
+  open: '',
+  lost: ', lost',
+  written_off: ', written off',
+  stolen: ', stolen',
+};
+
+/** A reserve as a line of `show` and `status`. */
+export function reserveLine({ id, kiosk, since, state, items }: ReserveView): string {
+  return `reserve ${id}: kiosk ${kiosk} holds ${numbersText(items)} since ${new Date(since).toISOString().slice(0, 19)}Z${STATES[state]}`;
+}

@@ -1,0 +1,13 @@
+import type { CommandResult } from '../api/responses';
+import type { Ballot, Slot } from '../ballot';
+import type { Value } from './values';
+
+/** One applied entry of the log, with what came of it. */
+export interface AppliedEntry {
+  readonly slot: Slot;
+  readonly ballot: Ballot;
+  readonly value: Value;
+  readonly results: readonly CommandResult[];
+  /** Chained state hash after it. */
+  readonly hash: string;
+}
