@@ -2,19 +2,19 @@ import { randomUUID } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import type { Arguments, Result, RouteName } from '../renderer/api/call';
 import { isChanging, type Request } from '../shared/api/requests';
-import type { Answer } from '../shared/api/responses';
+import type { Response } from '../shared/api/responses';
 import type { Settings } from '../shared/api/settings';
-import { Told } from '../shared/i18n/messages';
+import { AppError } from '../shared/i18n/messages';
 
 /** Calls a route from the page, behind the back of its screens. @throws Told if the main process refuses */
 export async function call<N extends RouteName>(page: Page, route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
   const reply = await page.evaluate(([name, given]) => window.kiosk.call(name, given), [route, argument] as [string, unknown]);
-  if (!reply.ok) throw new Told(reply.error);
+  if (!reply.ok) throw new AppError(reply.error);
   return reply.value as Result<N>;
 }
 
 /** Makes a request as the signed-in clerk, and acknowledges its outcome. */
-export async function execute(page: Page, request: Request): Promise<Answer> {
+export async function execute(page: Page, request: Request): Promise<Response> {
   if (!isChanging(request)) return call(page, 'execute', request);
   const { id = randomUUID() } = request;
   const response = await call(page, 'execute', { ...request, id });

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
 import type { LogEntryView } from '../shared/api/responses';
-import type { ShowAnswer } from '../shared/commands/show';
+import type { ShowResponse } from '../shared/commands/show';
 import type { Cluster } from './cluster';
 
 const execute = promisify(execFile);
@@ -37,10 +37,10 @@ export async function ask<A>(cluster: Cluster, kiosk: number, line: string): Pro
 }
 
 /** A kiosk's whole log and its last state, read with the command-line client. */
-export async function wholeLog(cluster: Cluster, kiosk: number): Promise<{ state: ShowAnswer['state']; log: readonly LogEntryView[] }> {
+export async function wholeLog(cluster: Cluster, kiosk: number): Promise<{ state: ShowResponse['state']; log: readonly LogEntryView[] }> {
   const log: LogEntryView[] = [];
   for (let from = 1; ; ) {
-    const answer = await ask<ShowAnswer>(cluster, kiosk, `show --from ${from}`);
+    const answer = await ask<ShowResponse>(cluster, kiosk, `show --from ${from}`);
     expect(answer).toMatchObject({ ok: true, confirmed: true, firstSlot: 1 });
     log.push(...answer.log);
     if (answer.nextSlot === undefined) return { state: answer.state, log };

@@ -38,7 +38,7 @@ export interface Order {
 }
 
 /** A sale as the window showed it. Amounts in cents. */
-export interface Told {
+export interface AppError {
   readonly sale: string;
   readonly total: number;
   readonly change: number;
@@ -189,7 +189,7 @@ export function printDialog(page: Page) {
 }
 
 /** Sells the cart. The print dialog stays open. */
-export async function touchSell(page: Page): Promise<Told> {
+export async function touchSell(page: Page): Promise<AppError> {
   await page.locator('.sell-button').click();
   const approved = page.getByRole('button', { name: 'Approved: sell' });
   await expect(printDialog(page).or(approved)).toBeVisible({ timeout: SLOW_MS });
@@ -199,7 +199,7 @@ export async function touchSell(page: Page): Promise<Told> {
 }
 
 /** The last sale on the screen. */
-async function readSold(page: Page): Promise<Told> {
+async function readSold(page: Page): Promise<AppError> {
   const panel = page.getByTestId('result');
   await expect(panel).toHaveAttribute('data-state', 'sold');
   const read = await panel.evaluate((element) => {
@@ -238,7 +238,7 @@ export async function print(page: Page): Promise<void> {
 }
 
 /** Sells and prints an order. */
-export async function sellAndPrint(page: Page, order: Order): Promise<Told> {
+export async function sellAndPrint(page: Page, order: Order): Promise<AppError> {
   await fillCart(page, order);
   const told = await touchSell(page);
   await print(page);
@@ -257,7 +257,7 @@ export async function type(page: Page, line: string): Promise<string> {
 }
 
 /** Sells with a console command. */
-export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<Told> {
+export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<AppError> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
   const answer = await type(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
   const [, tickets = '', sale = '', total = ''] = /sold (.*?) -> sale ([\d.]+), total ([\d.]+)/.exec(answer) ?? [];

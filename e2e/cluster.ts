@@ -13,7 +13,7 @@ import { killProcess, wasKilled } from '../scripts/setup/processes.mjs';
 import { hasSandbox } from '../scripts/start/sandbox.mjs';
 import { seasonFile } from '../scripts/start/season.mjs';
 import type { Request } from '../shared/api/requests';
-import type { Answer } from '../shared/api/responses';
+import type { Response } from '../shared/api/responses';
 import { pageOf } from './chromium';
 import { runInKioskThread } from './kioskThread';
 import { launch } from './launch';
@@ -173,7 +173,7 @@ export class Cluster {
   }
 
   /** Makes a request as the operator, as the command-line client does. */
-  async ask(id: number, request: Request): Promise<Answer> {
+  async ask(id: number, request: Request): Promise<Response> {
     const connection = await Connection.open(await findEndpoint(this.dataFolder(id)));
     return connection.execute(request).finally(() => connection.close());
   }

@@ -4,6 +4,7 @@ import { likelyCash } from '../renderer/sell/tender';
 import { call } from './api';
 import { auditLog, wholeLog } from './books';
 import {
+  type AppError,
   type Clerk,
   closeFinished,
   closeShift,
@@ -30,7 +31,6 @@ import {
   scan,
   sellAndPrint,
   signIn,
-  type Told,
   totalOf,
   touchSell,
   type,
@@ -62,7 +62,7 @@ const MATCH: Priced = { id: 'match', name: 'match', prices: { Adult: 1_250 } };
 const CONCERT: Priced = { id: 'concert', name: 'Concert', prices: { Adult: 2_000 } };
 const CUP: Priced = { id: 'cup', name: 'City cup', prices: { Adult: 1_800, Child: 750, Guest: 0 } };
 
-interface Sold extends Told {
+interface Sold extends AppError {
   readonly kiosk: KioskId;
   readonly order: Order;
 }
@@ -416,7 +416,7 @@ class Day {
   }
 
   /** Records a sale and its cash, after checking what the screen showed. */
-  book(kiosk: KioskId, order: Order, told: Told): Sold {
+  book(kiosk: KioskId, order: Order, told: AppError): Sold {
     const total = totalOf(order);
     const count = order.lines.reduce((sum, { n }) => sum + n, 0);
     expect(told).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });

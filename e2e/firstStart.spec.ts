@@ -9,7 +9,7 @@ import { zoomFor } from '../main/window/layout';
 import { UNIT, unitText } from '../main/window/setup/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
 import { sandboxArguments } from '../scripts/start/sandbox.mjs';
-import { said } from '../shared/i18n/messages';
+import { localized } from '../shared/i18n/messages';
 import { call } from './api';
 import { createManager } from './boxOffice';
 import { pageOf } from './chromium';
@@ -132,7 +132,7 @@ test('the assistant sets up a machine by file, code and options; the next start 
     },
     path.join(ROOT, 'out/preload/index.cjs'),
   );
-  expect(foreign).toEqual({ ok: false, error: said('foreign_page') });
+  expect(foreign).toEqual({ ok: false, error: localized('foreign_page') });
   await tidy(page, 'file');
   await cleanInThemes(page, 'file');
   await page.screenshot({ path: info.outputPath('file.png') });

@@ -1,4 +1,4 @@
-import type { BuyAnswer } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/buy';
 import { call, execute } from './api';
 import { countAndClose, createManager, go, openAlone, openShift, signIn, signOut } from './clerk';
 import { expect, test } from './cluster';
@@ -11,7 +11,7 @@ test.use({ site: ['--event', 'match=1000:1200'] });
 test('lists, dialogs and reports follow what others do', async ({ one }) => {
   await writeSeason(one, 1, 200);
   const { page } = await openAlone(one);
-  const buy = async (n: number) => (await one.ask(1, { op: 'buy', items: [{ n }] })) as BuyAnswer;
+  const buy = async (n: number) => (await one.ask(1, { op: 'buy', items: [{ n }] })) as BuyResponse;
   const change = (fields: object) => one.ask(1, { op: 'event', action: { kind: 'change', event: 'match', ...fields } });
   await go(page, 'Sales');
   const rows = page.getByTestId('sales').getByRole('listitem');
@@ -103,7 +103,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await createManager(page, 'Maria', '4711');
   await openShift(page, 0);
   const sold = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
-  const { sale } = (await execute(page, sold)) as BuyAnswer;
+  const { sale } = (await execute(page, sold)) as BuyResponse;
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });
   await go(page, 'Clerks');
   await page.getByTestId('clerk-ann').getByRole('button').click();
@@ -115,7 +115,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await page.getByRole('checkbox', { name: 'Check in' }).check();
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
-  expect((await call(page, 'view')).desk.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell', 'admit']);
+  expect((await call(page, 'view')).session.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell', 'admit']);
   await signOut(page, 'Maria');
   await expect(call(page, 'sale', sale)).rejects.toThrow('nobody is signed in');
   await signIn(page, 'Ann', '1111');
@@ -157,6 +157,6 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await expect(call(page, 'printChoice', { printer: null, paper: 'a4' })).rejects.toThrow('permission');
   for (const active of [false, true]) {
     await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'ann', active } });
-    expect((await call(page, 'view')).desk.state).toBe('signed_out');
+    expect((await call(page, 'view')).session.state).toBe('signed_out');
   }
 });

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
-import type { BuyAnswer } from '../shared/commands/buy';
-import type { ShowAnswer } from '../shared/commands/show';
+import type { BuyResponse } from '../shared/commands/buy';
+import type { ShowResponse } from '../shared/commands/show';
 import { call, execute } from './api';
 import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './clerk';
 import { type Cluster, expect, result, sell, test } from './cluster';
@@ -46,7 +46,7 @@ function resume(cluster: Cluster): void {
 
 /** The number of different requests in the log, apart from those of the print queue and withdrawn ones. */
 async function requestsInLog(cluster: Cluster): Promise<number> {
-  const { log } = (await cluster.ask(1, { op: 'show' })) as ShowAnswer;
+  const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
   const withdrawn = commands.flatMap(({ op, target }) => (op === 'cancel' ? [target] : []));
   return new Set(commands.map(({ requestId }) => requestId).filter((id) => !withdrawn.includes(id))).size;
@@ -115,7 +115,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'Later').click();
   await stalled(cluster, button(page, 'Undo'), refunded('$24.00'));
 
-  const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyAnswer;
+  const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyResponse;
   await execute(page, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });
   const tickets = await call(page, 'tickets', sale);
   const verdict = (title: string) => page.getByTestId('verdict').getByRole('heading', { name: title });
@@ -275,7 +275,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
   await look('outcome');
-  expect((await call(page, 'view')).desk.shift).toMatchObject({ expected: 15_000 });
+  expect((await call(page, 'view')).session.shift).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();
 
   // The clerk has walked away, and the screen locks over the outcome.

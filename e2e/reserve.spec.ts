@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import type { BuyAnswer } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/buy';
 import type { SiteFile } from '../shared/domain/site';
 import { ask, wholeLog } from './books';
 import {
+  type AppError,
   closeShift,
   createManager,
   dollars,
@@ -15,7 +16,6 @@ import {
   printOpen,
   sellAndPrint,
   signIn,
-  type Told,
   touchSell,
 } from './boxOffice';
 import { Cable } from './cable';
@@ -47,10 +47,10 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   cluster.runHeadlessOn(cable.farEnd, 2, 3);
   let { page } = await cluster.open(1);
   const bar = () => page.getByTestId('majority-bar');
-  const here: Told[] = [];
-  const there: BuyAnswer[] = [];
+  const here: AppError[] = [];
+  const there: BuyResponse[] = [];
   /** Serves a customer here while the other kiosks serve one each. */
-  const rush = async (serve: Promise<Told>) => {
+  const rush = async (serve: Promise<AppError>) => {
     const others = [2, 3].map((kiosk) => {
       // Like any client, it repeats its request during an election.
       const line = `buy 2 --id rush-${kiosk}-${here.length}`;

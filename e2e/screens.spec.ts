@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { Request } from '../shared/api/requests';
-import type { BuyAnswer } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/buy';
 import { call, execute, saveSettings } from './api';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './clerk';
 import { expect, SEASON, sell, test } from './cluster';
@@ -50,7 +50,7 @@ async function busy(page: Page, printed: boolean): Promise<void> {
     await dialog.getByRole('button', { name: 'Done' }).click();
   }
   for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
-  const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyAnswer;
+  const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyResponse;
   const until = new Date(Date.now() + 600_000).toISOString();
   const requests: Request[] = [
     { op: 'hold', action: { kind: 'make', event, n: 12, for: 'Santa Barbara Youth Soccer', until } },

@@ -1,11 +1,11 @@
 import path from 'node:path';
-import { witnessFolder } from '../main/site/folders';
+import { highWaterMarkFolder } from '../main/site/folders';
 import { loadSite } from '../main/site/load';
 import { Store } from '../main/storage';
 import { Tickets } from '../main/tickets';
 import type { KioskId } from '../shared/ballot';
 import { COMMANDS_VERSION } from '../shared/constants';
-import { localityOf } from '../shared/domain/site';
+import { pickLocality } from '../shared/domain/site';
 import type { AppliedEntry } from '../shared/log/appliedEntry';
 import type { Founding, Value } from '../shared/log/values';
 import type { Cluster } from './cluster';
@@ -22,16 +22,16 @@ const BEGAN = Date.UTC(2026, 8, 1);
  */
 export async function writeSeason(cluster: Pick<Cluster, 'site' | 'dataFolder'>, kiosk: KioskId, slots: number): Promise<void> {
   const site = await loadSite(cluster.site);
-  if (!site.ok) throw new Error(site.sentence);
+  if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
   const self = kiosks.find(({ id }) => id === kiosk)!;
-  const store = await Store.open({ folder: path.resolve(cluster.dataFolder(kiosk)), witnesses: witnessFolder(), kiosk, uid });
+  const store = await Store.open({ folder: path.resolve(cluster.dataFolder(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
     const { id: _, ...address } = self;
     const founding: Founding = {
       kind: 'founding',
       uid,
-      locality: localityOf(site.value),
+      locality: pickLocality(site.value),
       members: [{ kiosk, incarnation: store.incarnation, ...address }],
       events,
       version: COMMANDS_VERSION,

@@ -2,7 +2,7 @@ import { readdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
-import type { BuyAnswer } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/buy';
 import { ALPHA } from '../shared/constants';
 import { execute } from './api';
 import { resize } from './clerk';
@@ -44,9 +44,9 @@ async function printedFiles(cluster: Cluster, id: number): Promise<readonly stri
 
 /** Earlier sales, some voided and some printed. The log knows their state. */
 async function tradeBefore(page: Page): Promise<void> {
-  const voided = (await execute(page, { op: 'buy', items: [{ n: 2 }] })) as BuyAnswer;
+  const voided = (await execute(page, { op: 'buy', items: [{ n: 2 }] })) as BuyResponse;
   expect(await execute(page, { op: 'void', sale: voided.sale })).toMatchObject({ ok: true });
-  const { sale, event, tickets: numbers } = (await execute(page, { op: 'buy', items: [{ n: 1 }] })) as BuyAnswer;
+  const { sale, event, tickets: numbers } = (await execute(page, { op: 'buy', items: [{ n: 1 }] })) as BuyResponse;
   const tickets = numbers.map((number) => ({ event, number }));
   for (const op of ['print', 'confirm'] as const) expect(await execute(page, { op, sale, tickets })).toMatchObject({ ok: true });
 }

@@ -58,7 +58,7 @@ function text(result: FuzzResult): string {
     ...Object.entries(result.attacks).map(([name, sent]) => `  ${String(sent).padStart(8)}  ${name}`),
     `sales before:    ${latencyText(result.calm)}`,
     `sales meanwhile: ${latencyText(result.attacked)}`,
-    `longest wait for status ${result.worstAnswerMs.toFixed(0)} ms; memory ${(result.memoryBefore / MIB).toFixed(0)} MiB before, ${(result.memoryAfter / MIB).toFixed(0)} after`,
+    `longest wait for status ${result.worstResponseMs.toFixed(0)} ms; memory ${(result.memoryBefore / MIB).toFixed(0)} MiB before, ${(result.memoryAfter / MIB).toFixed(0)} after`,
     ...result.failures.map((failure) => `FAILED: ${failure}`),
     result.failures.length === 0
       ? 'no kiosk died, none stalled, every sale was made'

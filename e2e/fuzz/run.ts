@@ -4,8 +4,8 @@ import type { Connection } from '../../main/client/connection';
 import type { Processes } from '../../main/kiosk/testing/processes';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
-import type { Answer } from '../../shared/api/responses';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { StatusResponse } from '../../shared/commands/status';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Hello } from '../../shared/log/messages';
 import { ATTACKS } from './attacks';
@@ -43,7 +43,7 @@ export interface FuzzResult {
   readonly calm: Latencies;
   readonly attacked: Latencies;
   /** The slowest answer to `status`. */
-  readonly worstAnswerMs: number;
+  readonly worstResponseMs: number;
   readonly memoryBefore: number;
   readonly memoryAfter: number;
   /** What went wrong, one message each. */
@@ -58,10 +58,10 @@ export async function fuzz(
   onProgress: (sent: number) => void = () => {},
 ): Promise<FuzzResult> {
   const random = new Random(seed);
-  const status = (await site.ask(MEMBERS[0], { op: 'status' })) as StatusAnswer;
+  const status = (await site.ask(MEMBERS[0], { op: 'status' })) as StatusResponse;
   const victim = status.leader ?? MEMBERS[0];
   const target = await targetAt(site, victim);
-  const { pid } = (await site.ask(victim, { op: 'status' })) as StatusAnswer;
+  const { pid } = (await site.ask(victim, { op: 'status' })) as StatusResponse;
   const memoryBefore = await memoryOf(pid);
   const failures: string[] = [];
 
@@ -80,7 +80,7 @@ export async function fuzz(
   const seconds = (performance.now() - began) / 1_000;
   const attacked = latencies((await Promise.all(sellers.map((seller) => seller.stop()))).flat());
 
-  const after = (await site.ask(victim, { op: 'status' })) as StatusAnswer;
+  const after = (await site.ask(victim, { op: 'status' })) as StatusResponse;
   if (after.pid !== pid || after.problem !== null)
     failures.push(`kiosk ${victim} is not well: process ${pid}, then ${after.pid}, ${after.problem}`);
   // The attacker's previous link may still exist.
@@ -91,7 +91,7 @@ export async function fuzz(
   if (attacked.sales === 0) failures.push('nothing was sold meanwhile');
   const stall = Math.max(STALL_MS, CALM_TIMES * calm.worstMs);
   if (attacked.worstMs > stall) failures.push(`a sale took ${attacked.worstMs.toFixed(0)} ms`);
-  if (sender.worstAnswerMs > stall) failures.push(`kiosk ${victim} took ${sender.worstAnswerMs.toFixed(0)} ms to answer`);
+  if (sender.worstResponseMs > stall) failures.push(`kiosk ${victim} took ${sender.worstResponseMs.toFixed(0)} ms to answer`);
   return {
     seed,
     sent: sender.sent,
@@ -100,7 +100,7 @@ export async function fuzz(
     attacks: Object.fromEntries(sender.attacks),
     calm,
     attacked,
-    worstAnswerMs: sender.worstAnswerMs,
+    worstResponseMs: sender.worstResponseMs,
     memoryBefore,
     memoryAfter,
     failures,
@@ -110,7 +110,7 @@ export async function fuzz(
 async function targetAt(site: Processes, kiosk: number): Promise<LinkOptions> {
   const file = JSON.parse(await readFile(site.siteFile, 'utf8')) as { site: string; uid: string; kiosks: { id: number; port: number }[] };
   const bundle = await loadBundle(site.siteFolder, ROGUE, file.uid);
-  if (!bundle.ok) throw new Error(bundle.sentence);
+  if (!bundle.ok) throw new Error(bundle.message);
   const hello: Hello = {
     site: file.site,
     uid: file.uid,
@@ -137,7 +137,7 @@ async function targetAt(site: Processes, kiosk: number): Promise<LinkOptions> {
 class Sender {
   sent = 0;
   handshakes = 0;
-  worstAnswerMs = 0;
+  worstResponseMs = 0;
   readonly attacks = new Map<string, number>();
   private link: KioskLink | null = null;
 
@@ -170,7 +170,7 @@ class Sender {
     // Its answer to a later request shows that it has read all of them, or nearly all.
     const asked = performance.now();
     await this.site.ask(this.victim, { op: 'status' });
-    this.worstAnswerMs = Math.max(this.worstAnswerMs, performance.now() - asked);
+    this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - asked);
   }
 
   async close(): Promise<void> {
@@ -218,7 +218,7 @@ class Seller {
     for (let number = 1; !this.over; number += 1) {
       const began = performance.now();
       const id = `${this.name}:${number}`;
-      let answer: Answer;
+      let answer: Response;
       // If the outcome is unknown, repeat the request like a clerk. The total time counts.
       do answer = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
       while (!answer.ok && (answer.reason === 'no_majority' || answer.reason === 'timeout') && !this.over);

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/status';
 import { ENDLESS } from './clients';
 import type { Kiosks } from './kiosks';
 import type { Links } from './links';
@@ -55,7 +55,7 @@ async function agree(
   scene: Scene,
 ): Promise<{ readonly ok: true; readonly members: readonly KioskId[] } | { readonly ok: false; readonly why: string }> {
   const deadline = now() + AGREED_MS;
-  let statuses: readonly StatusAnswer[] = [];
+  let statuses: readonly StatusResponse[] = [];
   let sold = 0;
   while (now() < deadline) {
     statuses = await scene.operator.statuses(STATUS_MS);
@@ -83,7 +83,7 @@ async function agree(
 }
 
 /** The members, if all of them are running and agree. */
-function agreedMembers(statuses: readonly StatusAnswer[]): readonly KioskId[] | null {
+function agreedMembers(statuses: readonly StatusResponse[]): readonly KioskId[] | null {
   const leader = statuses.find(({ role }) => role === 'leader');
   if (leader === undefined) return null;
   const members = [...leader.members].sort((a, b) => a - b);
@@ -96,7 +96,7 @@ function agreedMembers(statuses: readonly StatusAnswer[]): readonly KioskId[] | 
   return well ? members : null;
 }
 
-function sameApplied(statuses: readonly StatusAnswer[], members: readonly KioskId[]): boolean {
+function sameApplied(statuses: readonly StatusResponse[], members: readonly KioskId[]): boolean {
   return new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied)).size === 1;
 }
 

@@ -1,16 +1,16 @@
-import type { BuyAnswer } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import { canonicalJson } from '../../shared/hash';
 import type { Code, Findings } from './findings';
 import { type BuyAttempt, type CommandAttempt, isSettled } from './history';
 import type { Timeline } from './logs';
 import type { Read, Span, Write } from './order';
-import { contentsOf, type Fate, type Replay, type ReplayedSale } from './replay';
+import { commandFingerprint, type Fate, type Replay, type ReplayedSale } from './replay';
 
 /** All attempts of one request. */
 type Tries = readonly CommandAttempt[];
 
-export interface JudgedAnswers {
+export interface JudgedResponses {
   readonly writes: readonly Write<CommandAttempt>[];
   readonly reads: readonly Read<CommandAttempt>[];
 }
@@ -19,7 +19,7 @@ export interface JudgedAnswers {
  * Compares the clients' answers with the log, and finds out when each command was written and each answer was true. The answer to a
  * repeated request is a read of its current state. "Sold" is true until the sale is undone; all other answers stay true.
  */
-export class Answers {
+export class Responses {
   private readonly tries = new Map<RequestId, CommandAttempt[]>();
   private readonly length: number;
 
@@ -38,7 +38,7 @@ export class Answers {
     }
   }
 
-  judge(): JudgedAnswers {
+  judge(): JudgedResponses {
     this.judgeOrigins();
     const writes: Write<CommandAttempt>[] = [];
     const reads: Read<CommandAttempt>[] = [];
@@ -64,8 +64,10 @@ export class Answers {
   private judgeOrigins(): void {
     for (const { slot, command } of this.timeline.placed) {
       if (command === null) continue;
-      const contents = contentsOf(command);
-      const here = this.triesOf(command.requestId).filter(({ kiosk, call }) => kiosk === command.kiosk && contentsOf(call) === contents);
+      const contents = commandFingerprint(command);
+      const here = this.triesOf(command.requestId).filter(
+        ({ kiosk, call }) => kiosk === command.kiosk && commandFingerprint(call) === contents,
+      );
       const what = `slot ${slot}: ${command.op} ${command.requestId} of kiosk ${command.kiosk}`;
       if (here.length === 0) this.findings.add('phantom', `${what} was asked of that kiosk by no client`, command);
       else if (here.every(({ outcome }) => outcome.kind === 'not-sent'))
@@ -93,8 +95,8 @@ export class Answers {
     if (attempt.outcome.kind !== 'ok') return null;
     const { sale, at } = fate;
     const { voided } = attempt.outcome.answer;
-    const expected = buyAnswer(sale);
-    if (contentsOf(at.command) !== contentsOf(attempt.call) || !says(attempt.outcome.answer, expected))
+    const expected = buyResponse(sale);
+    if (commandFingerprint(at.command) !== commandFingerprint(attempt.call) || !says(attempt.outcome.answer, expected))
       return this.wrong('answer-mismatch', attempt, `was answered otherwise than slot ${at.slot} says`, expected, at.command);
     const { undone } = sale;
     if (voided && undone?.by !== 'void') return this.wrong('answer-mismatch', attempt, 'was called void, and is not', at.command);
@@ -116,7 +118,7 @@ export class Answers {
       ...(command.op === 'void' ? { total: result.total } : {}),
     };
     const same = attempt.outcome.kind === 'ok' && says(attempt.outcome.answer, expected);
-    if (!same || contentsOf(command) !== contentsOf(attempt.call))
+    if (!same || commandFingerprint(command) !== commandFingerprint(attempt.call))
       return this.wrong('answer-mismatch', attempt, `was answered otherwise than slot ${slot} says`, expected, command);
     return [position, this.length];
   }
@@ -140,7 +142,7 @@ export class Answers {
       return this.wrong('refusal-mismatch', attempt, `was refused as ${reason}, and the log does not say so`);
     }
     const { at } = fate;
-    const same = contentsOf(at.command) === contentsOf(call);
+    const same = commandFingerprint(at.command) === commandFingerprint(call);
     if (!same && reason === 'id_reused') return [at.position, this.length];
     if (fate.kind === 'settled') {
       const left = attempt.outcome.kind === 'refused' ? attempt.outcome.remaining : undefined;
@@ -195,15 +197,15 @@ function says(answer: object, expected: object): boolean {
 /** When the request took effect: after it was first sent, and before it was first answered. */
 function writeOf(tries: Tries, answered: Tries, fate: Fate | undefined): Write<CommandAttempt> | null {
   if (fate === undefined || fate.kind === 'never') return null;
-  const contents = contentsOf(fate.at.command);
-  const asked = tries.filter(({ call }) => contentsOf(call) === contents);
+  const contents = commandFingerprint(fate.at.command);
+  const asked = tries.filter(({ call }) => commandFingerprint(call) === contents);
   const [first] = [...asked].sort((a, b) => a.start - b.start);
   if (first === undefined) return null;
   const end = Math.min(...answered.map((attempt) => attempt.end));
   return { position: fate.at.position, start: first.start, end, about: first };
 }
 
-function buyAnswer({ requestId, sale, items, total, remaining, slot }: ReplayedSale): BuyAnswer {
+function buyResponse({ requestId, sale, items, total, remaining, slot }: ReplayedSale): BuyResponse {
   const tickets = items.flatMap((item) => item.tickets);
   // The clients pay the exact amount in cash and have no shifts.
   const payment = { kind: total === 0 ? 'free' : 'cash', given: total, change: 0, rounding: 0 } as const;

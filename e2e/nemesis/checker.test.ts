@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BuyAnswer } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/buy';
 import { check } from './checker';
 import type { CommandAttempt, CommandCall, PrintAttempt } from './history';
 import { formatVerdict } from './report';
@@ -67,7 +67,7 @@ describe('a print claim refused without a log entry, because the sale is being c
   /** Checks a history with a sale, its cancel, and then a refused claim at kiosk 1. */
   function found(cancelled: Where, before: Step = () => {}, after: Step = () => {}): readonly string[] {
     const story = new Story();
-    const sold = story.do(buy('r1', 2)) as BuyAnswer;
+    const sold = story.do(buy('r1', 2)) as BuyResponse;
     const claim: CommandCall = {
       op: 'print',
       requestId: 'p1',

@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
-import { Answers } from './answers';
+import { Responses } from './answers';
 import { type Figures, figuresOf } from './figures';
 import { Findings, type Violation } from './findings';
 import { type Attempt, type CommandAttempt, type HistoryLine, type Isolation, isAttempt, isCommand, type ShowAttempt } from './history';
@@ -50,7 +50,7 @@ export function check({ history, dumps, events }: Evidence, least: Least): Verdi
   const replay = new Replay(events, timeline, findings);
   const commands = attempts.filter(isCommand);
   const shows = attempts.filter((attempt): attempt is ShowAttempt => !isCommand(attempt));
-  const answers = new Answers(commands, timeline, replay, findings);
+  const answers = new Responses(commands, timeline, replay, findings);
   const judged = answers.judge();
   const reads = [...judged.reads, ...judgeShows(shows, events, timeline, replay, findings)];
   for (const { first, second } of writesOutOfOrder(judged.writes))

@@ -1,6 +1,6 @@
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import type { BuyAnswer, BuyItem } from '../../shared/commands/buy';
+import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import { type Attempt, type CommandCall, isSettled } from './history';
 import type { Requester } from './requester';
 
@@ -23,7 +23,7 @@ const REMEMBERED = 300;
 
 /** The memory that all clients share. */
 interface Talk {
-  readonly sales: BuyAnswer[];
+  readonly sales: BuyResponse[];
   readonly calls: CommandCall[];
 }
 
@@ -83,7 +83,7 @@ class Client {
 
   private async ask(kiosk: KioskId, call: CommandCall): Promise<Attempt> {
     const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(...TIMEOUT_MS));
-    if (attempt.call.op === 'buy' && attempt.outcome.kind === 'ok') remember(this.talk.sales, attempt.outcome.answer as BuyAnswer);
+    if (attempt.call.op === 'buy' && attempt.outcome.kind === 'ok') remember(this.talk.sales, attempt.outcome.answer as BuyResponse);
     return attempt;
   }
 

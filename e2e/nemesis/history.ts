@@ -1,12 +1,12 @@
-import type { Answer, AppliedReason, EventState, LocalReason, LogEntryView, Reason } from '../../shared/api/responses';
+import type { AppliedReason, EventState, LocalReason, LogEntryView, Reason, Response } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { BuyAnswer, BuyItem } from '../../shared/commands/buy';
-import type { CancelAnswer } from '../../shared/commands/cancel';
-import type { ChangeAnswer } from '../../shared/commands/change';
+import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
+import type { CancelResponse } from '../../shared/commands/cancel';
+import type { ChangeResponse } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/commands/fields';
 import type { PrintAnswer } from '../../shared/commands/print';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { VoidAnswer } from '../../shared/commands/void';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { VoidResponse } from '../../shared/commands/void';
 
 /**
  * What the clients saw: who sent what to which kiosk, when, and the answer. One process records it with one monotonic clock, so the order
@@ -77,11 +77,11 @@ interface AttemptOf<Call, Ok> {
   readonly outcome: { readonly kind: 'ok'; readonly answer: Ok } | NotAnswered;
 }
 
-export type BuyAttempt = AttemptOf<BuyCall, BuyAnswer>;
-export type CancelAttempt = AttemptOf<CancelCall, CancelAnswer>;
-export type VoidAttempt = AttemptOf<VoidCall, VoidAnswer>;
+export type BuyAttempt = AttemptOf<BuyCall, BuyResponse>;
+export type CancelAttempt = AttemptOf<CancelCall, CancelResponse>;
+export type VoidAttempt = AttemptOf<VoidCall, VoidResponse>;
 export type PrintAttempt = AttemptOf<PrintCall, PrintAnswer>;
-export type ChangeAttempt = AttemptOf<ChangeCall, ChangeAnswer>;
+export type ChangeAttempt = AttemptOf<ChangeCall, ChangeResponse>;
 export type ShowAttempt = AttemptOf<ShowCall, Shown>;
 /** One attempt of a request at one kiosk. Repeated attempts have the same request id. */
 export type CommandAttempt = BuyAttempt | CancelAttempt | VoidAttempt | PrintAttempt | ChangeAttempt;
@@ -113,7 +113,7 @@ function isLocal(reason: Reason): reason is LocalReason {
   return LOCAL.has(reason);
 }
 
-function notAnswered(answer: Extract<Answer, { ok: false }>): NotAnswered {
+function notAnswered(answer: Extract<Response, { ok: false }>): NotAnswered {
   const { reason, remaining } = answer;
   if (reason === 'timeout') return { kind: 'unknown' };
   if (isLocal(reason)) return { kind: 'not-sent', reason };
@@ -124,7 +124,7 @@ function notAnswered(answer: Extract<Answer, { ok: false }>): NotAnswered {
 export type Frame = Pick<Attempt, 'client' | 'kiosk' | 'start' | 'end'>;
 
 /** A call with its answer, for the history. @throws Error if the answer belongs to another kind of request */
-export function attemptOf(frame: Frame, call: CommandCall | ShowCall, answer: Answer): Attempt {
+export function attemptOf(frame: Frame, call: CommandCall | ShowCall, answer: Response): Attempt {
   const base = { type: 'attempt' as const, ...frame };
   if (!answer.ok) return { ...base, call, outcome: notAnswered(answer) } as Attempt;
   if (call.op === 'buy' && answer.op === 'buy') return { ...base, call, outcome: { kind: 'ok', answer } };
@@ -137,7 +137,7 @@ export function attemptOf(frame: Frame, call: CommandCall | ShowCall, answer: An
   throw new Error(`kiosk ${frame.kiosk} answered ${answer.op} to ${call.op}: ${JSON.stringify(answer)}`);
 }
 
-function shownOf({ confirmed, state, log }: ShowAnswer): Shown {
+function shownOf({ confirmed, state, log }: ShowResponse): Shown {
   const events = state.events.map(({ id, capacity, sold, remaining, lent = 0 }) => ({ id, capacity, sold, remaining, lent }));
   return { confirmed, applied: state.applied, hash: state.hash, events, log };
 }

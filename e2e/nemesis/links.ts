@@ -1,7 +1,7 @@
 import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
 import type { Request } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 
 /** One connection to each kiosk's local socket. It is opened again after the kiosk has restarted. */
@@ -11,7 +11,7 @@ export class Links {
   constructor(private readonly dataOf: (kiosk: KioskId) => string) {}
 
   /** The kiosk's answer; `unreachable` if it is not running, so that nothing was sent. */
-  async ask(kiosk: KioskId, request: Request): Promise<Answer> {
+  async ask(kiosk: KioskId, request: Request): Promise<Response> {
     const connection = await this.connection(kiosk);
     if (connection === null) return { ok: false, op: request.op, reason: 'unreachable', message: `no process of kiosk ${kiosk} answers` };
     return connection.execute(request);

@@ -42,7 +42,7 @@ export class Nemesis {
       plan.map(async (planned) => {
         await pause(Math.max(0, planned.at - (now() - began)));
         const late = () => now() - began > planned.at + planned.lastsMs;
-        await (TO_PROCESSES.has(planned.fault.kind) ? this.inTurn(planned, late) : this.carryOut(planned));
+        await (TO_PROCESSES.has(planned.fault.kind) ? this.inTurn(planned, late) : this.execute(planned));
       }),
     );
     await this.field.operator.done();
@@ -53,11 +53,11 @@ export class Nemesis {
    * skipped.
    */
   private inTurn(planned: PlannedFault, late: () => boolean): Promise<void> {
-    this.turn = this.turn.then(() => (late() ? undefined : this.carryOut(planned)));
+    this.turn = this.turn.then(() => (late() ? undefined : this.execute(planned)));
     return this.turn;
   }
 
-  private carryOut({ fault, lastsMs }: PlannedFault): Promise<void> {
+  private execute({ fault, lastsMs }: PlannedFault): Promise<void> {
     return this.during(fault, () => pause(lastsMs));
   }
 

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/status';
 import { isSettled } from './history';
 import type { Links } from './links';
 import type { Requester } from './requester';
@@ -28,12 +28,12 @@ export class Operator {
   ) {}
 
   /** The status of every kiosk that answers in time. */
-  async statuses(withinMs = STATUS_MS): Promise<readonly StatusAnswer[]> {
+  async statuses(withinMs = STATUS_MS): Promise<readonly StatusResponse[]> {
     const answers = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, withinMs)));
     return answers.filter((answer) => answer !== null);
   }
 
-  async status(kiosk: KioskId, withinMs = STATUS_MS): Promise<StatusAnswer | null> {
+  async status(kiosk: KioskId, withinMs = STATUS_MS): Promise<StatusResponse | null> {
     const late = pause(withinMs, null);
     const answer = await Promise.race([this.links.ask(kiosk, { op: 'status' }), late]);
     return answer?.ok && answer.op === 'status' ? answer : null;
@@ -49,7 +49,7 @@ export class Operator {
   change(): boolean {
     if (!this.idle) return false;
     this.idle = false;
-    this.busy = this.carryOut().finally(() => {
+    this.busy = this.execute().finally(() => {
       this.idle = true;
     });
     return true;
@@ -60,7 +60,7 @@ export class Operator {
     return this.busy;
   }
 
-  private async carryOut(): Promise<void> {
+  private async execute(): Promise<void> {
     const { random } = this;
     const change = await this.choose();
     if (change === null) return;

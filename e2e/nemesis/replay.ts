@@ -61,12 +61,12 @@ export class Replay {
     this.pools = new Pools(plans);
     this.soldAfter.push(this.pools.counts());
     for (const placed of timeline.placed) {
-      if (placed.command !== null) this.carryOut({ ...placed, command: placed.command });
+      if (placed.command !== null) this.execute({ ...placed, command: placed.command });
       if (placed.position === timeline.endOfSlot[placed.slot]) this.soldAfter.push(this.pools.counts());
     }
   }
 
-  private carryOut(at: PlacedCommand): void {
+  private execute(at: PlacedCommand): void {
     const { command } = at;
     const known = this.fates.get(command.requestId);
     if (command.result.duplicate) this.repeat(at, known);
@@ -272,12 +272,12 @@ function undonePosition(fate: Extract<Fate, { kind: 'never' | 'sold' }>): number
 
 function repeatedResult(known: Fate, command: LoggedCommand): LoggedCommand['result'] {
   if (known.kind === 'never') return { ok: false, reason: command.op === 'change' ? 'withdrawn' : 'cancelled' };
-  if (contentsOf(known.at.command) !== contentsOf(command)) return { ok: false, reason: 'id_reused' };
+  if (commandFingerprint(known.at.command) !== commandFingerprint(command)) return { ok: false, reason: 'id_reused' };
   if (known.kind === 'sold' && known.sale.undone?.by === 'cancel') return { ok: false, reason: 'cancelled' };
   return known.at.command.result;
 }
 
 /** The contents of a command, without the sender, kiosk and time. */
-export function contentsOf({ op, items, target, sale, change }: Contents): string {
+export function commandFingerprint({ op, items, target, sale, change }: Contents): string {
   return canonicalJson({ op, items, target, sale, change });
 }

@@ -20,7 +20,7 @@ const SKIP =
 const READY_MS = 90_000;
 const COMMAND_MS = 60_000;
 
-type Answer = Record<string, unknown> & { readonly ok: boolean };
+type Response = Record<string, unknown> & { readonly ok: boolean };
 
 /** A site's installed package, and simulated machines for its kiosks. */
 class Installed {
@@ -113,7 +113,7 @@ class Installed {
   }
 
   /** Sends a command to the kiosk's own socket. @returns the final answer */
-  async client(id: number, ...command: readonly string[]): Promise<Answer> {
+  async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
     const args = [
       path.join(ROOT, 'out/main/client.js'),
@@ -129,7 +129,7 @@ class Installed {
     const deadline = Date.now() + COMMAND_MS;
     for (;;) {
       const printed = await output(process.execPath, ...args, ...command, ...patience).catch(({ stdout }: { stdout: string }) => stdout);
-      const answer = JSON.parse(printed.trim().split('\n').at(-1) ?? '') as Answer;
+      const answer = JSON.parse(printed.trim().split('\n').at(-1) ?? '') as Response;
       // It certainly had no effect, so repeat it: on a busy machine the majority may be missing for a moment.
       const missed = answer.reason === 'no_majority' || answer.confirmed === false;
       if (!missed || Date.now() > deadline) return answer;

@@ -13,7 +13,7 @@ const SOCKET = 'client.sock';
 const NOTE = 'endpoint';
 const HASH_DIGITS = 24;
 
-function hashOf(folder: string): string {
+function hashFolder(folder: string): string {
   return createHash('sha256').update(path.resolve(folder)).digest('hex').slice(0, HASH_DIGITS);
 }
 
@@ -30,7 +30,7 @@ export async function endpointAddress(data: string): Promise<string> {
   const direct = path.join(data, SOCKET);
   if (fits(direct)) return direct;
   const folder = path.join(os.tmpdir(), `quorum-kiosk-${process.getuid?.() ?? 'user'}`);
-  const file = path.join(folder, `${hashOf(data)}.sock`);
+  const file = path.join(folder, `${hashFolder(data)}.sock`);
   if (!fits(file))
     throw new Error(
       `the paths ${direct} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
@@ -55,5 +55,5 @@ export async function findEndpoint(data: string): Promise<string> {
 
 /** Windows ignores case in paths, so the name must not depend on it. */
 function pipeName(data: string): string {
-  return `\\\\.\\pipe\\quorum-kiosk-client-${hashOf(path.resolve(data).toLowerCase())}`;
+  return `\\\\.\\pipe\\quorum-kiosk-client-${hashFolder(path.resolve(data).toLowerCase())}`;
 }

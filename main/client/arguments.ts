@@ -17,7 +17,7 @@ export interface ClientArguments {
 export type ClientArgumentsResult =
   | { readonly kind: 'run'; readonly value: ClientArguments }
   | { readonly kind: 'help' }
-  | { readonly kind: 'wrong'; readonly sentence: string };
+  | { readonly kind: 'wrong'; readonly message: string };
 
 /** Reads the client's own arguments. They come before the command, except `--json`, which can be anywhere. */
 export function readClientArguments(args: readonly string[]): ClientArgumentsResult {
@@ -53,6 +53,6 @@ function run(kiosk: KioskId, paths: ReadonlyMap<string, string>, json: boolean, 
   return { kind: 'run', value: { kiosk, site: paths.get('--site') ?? null, data: paths.get('--data') ?? null, json, command } };
 }
 
-function wrong(sentence: string): ClientArgumentsResult {
-  return { kind: 'wrong', sentence };
+function wrong(message: string): ClientArgumentsResult {
+  return { kind: 'wrong', message };
 }

@@ -6,9 +6,9 @@ import path from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { EndpointRequest } from '../../shared/api/endpoint';
 import { type Request, requestSchema } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import { HELP_TEXT } from '../../shared/commands/commandLine';
-import type { ShowAnswer } from '../../shared/commands/show';
+import type { ShowResponse } from '../../shared/commands/show';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
@@ -131,18 +131,18 @@ describe('a single command', () => {
     expect((await run('--json', 'exit')).stdout).toBe('{"ok":true,"line":1,"op":"exit"}\n');
   });
 
-  it.each<[number, string, Answer]>([
+  it.each<[number, string, Response]>([
     [0, 'show', { ...shown({ op: 'show' }, 2), confirmed: false, ageSeconds: 3 }],
     [0, 'stop', { ok: true, op: 'stop' }],
     [1, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'sold_out', message: 'Match is sold out', remaining: 0 }],
     [1, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'no_majority', message: 'nothing was sold' }],
     [2, 'buy 1 nowhere', { ok: false, op: 'buy', requestId: 'a', reason: 'bad_request', message: 'there is no event "nowhere"' }],
     [4, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'timeout', message: 'not known yet' }],
-  ])('ends with status %i after %s', async (status, command, answer) => {
-    await serve(new FakeService(() => answer));
+  ])('ends with status %i after %s', async (status, command, response) => {
+    await serve(new FakeService(() => response));
     const ended = await run('--json', ...command.split(' '));
     expect(ended.status).toBe(status);
-    expect(answersIn(ended)).toEqual([{ ...answer, line: 1 }]);
+    expect(answersIn(ended)).toEqual([{ ...response, line: 1 }]);
   });
 
   it('is refused with a message if it is invalid, and not sent', async () => {
@@ -247,8 +247,8 @@ describe('no kiosk', () => {
     const message = async (...args: string[]) => {
       const ended = await at(...args);
       expect(ended.status).toBe(3);
-      const [answer] = answersIn(ended);
-      return answer !== undefined && !answer.ok ? answer.message : '';
+      const [response] = answersIn(ended);
+      return response !== undefined && !response.ok ? response.message : '';
     };
     expect(await message('--site', 'site.json', '1', 'status')).toBe(
       `no kiosk is running in ${path.join(home, site.site, 'kiosk-1')}; start it with: npm run kiosk -- 1 --site ${file}`,
@@ -267,7 +267,7 @@ describe('no kiosk', () => {
 
 describe('a prompt', () => {
   it('prints answers as they come, with their line numbers, and waits for all at the end of input', async () => {
-    const waiting = new Map<string, (answer: Answer) => void>();
+    const waiting = new Map<string, (response: Response) => void>();
     const service = await serve(
       new FakeService((request) =>
         request.op === 'buy' ? new Promise((resolve) => waiting.set(request.id!, resolve)) : { ok: true, op: 'stop' },
@@ -329,9 +329,9 @@ describe('show as text', () => {
   function showing(applied: number, grow = 0): FakeService {
     let now = applied;
     return new FakeService((request) => {
-      const answer = shown(request as Extract<Request, { op: 'show' }>, now);
+      const response = shown(request as Extract<Request, { op: 'show' }>, now);
       now += grow;
-      return answer;
+      return response;
     });
   }
 
@@ -387,10 +387,10 @@ describe('show as text', () => {
     ['show --from 12501', [], undefined],
   ])('as JSON, %s is one answer for the state at its first page, and is read by page too', async (command, expected, nextSlot) => {
     const service = await serve(showing(12_500, 10));
-    const answer = answersIn(await run('--json', ...command.split(' ')))[0] as unknown as ShowAnswer & { line: number };
-    expect(answer).toMatchObject({ line: 1, confirmed: true, state: { applied: 12_500 }, firstSlot: 1 });
-    expect(answer.log.map(({ slot }) => slot)).toEqual(expected);
-    expect(answer.nextSlot).toBe(nextSlot);
+    const response = answersIn(await run('--json', ...command.split(' ')))[0] as unknown as ShowResponse & { line: number };
+    expect(response).toMatchObject({ line: 1, confirmed: true, state: { applied: 12_500 }, firstSlot: 1 });
+    expect(response.log.map(({ slot }) => slot)).toEqual(expected);
+    expect(response.nextSlot).toBe(nextSlot);
     // Only the first page is confirmed by a majority.
     const [first, ...others] = service.asked as Extract<Request, { op: 'show' }>[];
     expect(first).not.toHaveProperty('confirm');
@@ -467,7 +467,11 @@ describe('a kiosk that dies', () => {
     await client.lines(2);
     await serve(obliging());
     client.type('buy 1 --id a');
-    expect(answersIn(await client.end()).map((answer) => (answer.ok ? 'sold' : answer.reason))).toEqual(['timeout', 'unreachable', 'sold']);
+    expect(answersIn(await client.end()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([
+      'timeout',
+      'unreachable',
+      'sold',
+    ]);
   });
 
   it('counts as ended if it sends nonsense', async () => {

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { isChanging, type Request } from '../../shared/api/requests';
-import { type Answer, exitStatus, type ProgressAnswer } from '../../shared/api/responses';
+import { exitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
 import { changesState } from '../../shared/commands';
 import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/commands/commandLine';
-import { answerText, progressText } from '../../shared/commands/output';
+import { formatResponse, progressText } from '../../shared/commands/output';
 import { CurrencyNeeded } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { NO_CURRENCY } from '../../shared/domain/money';
@@ -17,9 +17,9 @@ const CLIENT_ID_BYTES = 6;
 const WATCH_MS = 500;
 
 /** The kiosk's data folder, or why it is unknown. */
-export type Place = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly sentence: string };
+export type Place = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
 
-type Opened = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly sentence: string };
+type Opened = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly message: string };
 
 export interface ClientOptions {
   readonly json: boolean;
@@ -58,11 +58,11 @@ export class Client {
     const request = this.named(parsed.request);
     if (request.op === 'help') return this.answer(line, { ok: true, op: 'help', text: HELP_TEXT });
     const opened = await this.connected();
-    if (!opened.ok) return this.answer(line, unreachable(request, opened.sentence));
+    if (!opened.ok) return this.answer(line, unreachable(request, opened.message));
     if (request.op === 'show') return this.show(opened.connection, line, request);
     if (request.op === 'status' && request.watch) return this.watch(line);
-    const answer = await opened.connection.execute(request, (progress) => this.progress(line, progress));
-    return this.answer(line, answer, opened.connection.currency);
+    const response = await opened.connection.execute(request, (progress) => this.progress(line, progress));
+    return this.answer(line, response, opened.connection.currency);
   }
 
   /** Prints the status whenever it changes, also when the kiosk ends or returns, until the client ends. */
@@ -70,9 +70,9 @@ export class Client {
     let last = '';
     for (;;) {
       const opened = await this.connected();
-      const answer = opened.ok ? await opened.connection.execute({ op: 'status' }) : unreachable({ op: 'status' }, opened.sentence);
-      const text = JSON.stringify(answer);
-      if (text !== last) await this.answer(line, answer);
+      const response = opened.ok ? await opened.connection.execute({ op: 'status' }) : unreachable({ op: 'status' }, opened.message);
+      const text = JSON.stringify(response);
+      if (text !== last) await this.answer(line, response);
       last = text;
       await new Promise((resolve) => setTimeout(resolve, WATCH_MS));
     }
@@ -129,7 +129,7 @@ export class Client {
     try {
       return { ok: true, connection: await Connection.open(await findEndpoint(place.data)) };
     } catch (error) {
-      return { ok: false, sentence: whyNot((error as NodeJS.ErrnoException).code, place.data, startCommand) };
+      return { ok: false, message: whyNot((error as NodeJS.ErrnoException).code, place.data, startCommand) };
     }
   }
 
@@ -149,19 +149,19 @@ export class Client {
     if (next.value !== null) await this.answer(line, next.value);
   }
 
-  private progress(line: number, { ok, ...rest }: ProgressAnswer): void {
+  private progress(line: number, { ok, ...rest }: ProgressResponse): void {
     if (this.options.json) void this.options.output.print(JSON.stringify({ ok, line, ...rest }));
     else this.options.note(progressText({ ok, ...rest }));
   }
 
-  private async answer(line: number, answer: Answer, currency = NO_CURRENCY): Promise<void> {
-    this.status = Math.max(this.status, exitStatus(answer));
-    const { ok, ...rest } = answer;
-    await this.options.output.print(this.options.json ? JSON.stringify({ ok, line, ...rest }) : answerText(answer, currency));
+  private async answer(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {
+    this.status = Math.max(this.status, exitStatus(response));
+    const { ok, ...rest } = response;
+    await this.options.output.print(this.options.json ? JSON.stringify({ ok, line, ...rest }) : formatResponse(response, currency));
   }
 }
 
-function unreachable(request: Request, message: string): Answer {
+function unreachable(request: Request, message: string): Response {
   const id = 'id' in request && request.id !== undefined ? { requestId: request.id } : {};
   return { ok: false, op: request.op, ...id, reason: 'unreachable', message };
 }

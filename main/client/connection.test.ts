@@ -37,8 +37,9 @@ afterEach(async () => {
 
 describe('a kiosk that runs but does not answer', () => {
   it("is given the request's own timeout and a little more", async () => {
-    const answers: string[] = [];
-    const note = (name: string) => (answer: { ok: boolean }) => answers.push(`${name} ${'reason' in answer ? String(answer.reason) : ''}`);
+    const responses: string[] = [];
+    const note = (name: string) => (response: { ok: boolean }) =>
+      responses.push(`${name} ${'reason' in response ? String(response.reason) : ''}`);
     const all = [
       connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'a', timeoutMs: 100 }).then(note('buy 100')),
       connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'b' }).then(note('buy')),
@@ -46,14 +47,14 @@ describe('a kiosk that runs but does not answer', () => {
       connection.execute({ op: 'change', change: 'remove', kiosk: 2, id: 'c' }).then(note('change')),
     ];
     await vi.advanceTimersByTimeAsync(3_099);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
     await vi.advanceTimersByTimeAsync(1);
-    expect(answers).toEqual(['buy 100 timeout']);
+    expect(responses).toEqual(['buy 100 timeout']);
     await vi.advanceTimersByTimeAsync(4_900);
-    expect(answers).toEqual(['buy 100 timeout', 'buy timeout']);
+    expect(responses).toEqual(['buy 100 timeout', 'buy timeout']);
     await vi.advanceTimersByTimeAsync(25_000);
     await Promise.all(all);
-    expect(answers).toEqual(['buy 100 timeout', 'buy timeout', 'status unreachable', 'change timeout']);
+    expect(responses).toEqual(['buy 100 timeout', 'buy timeout', 'status unreachable', 'change timeout']);
   });
 
   it('is not waited for when the client closes the connection', async () => {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import type { EndpointReply } from '../../shared/api/endpoint';
 import { type ChangingRequest, isChanging, type Request } from '../../shared/api/requests';
-import type { Answer, ProgressAnswer } from '../../shared/api/responses';
+import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { withTimeout } from '../../shared/timeout';
@@ -19,8 +19,8 @@ const CONNECT_MS = 5_000;
 
 interface Waiting {
   readonly request: Request;
-  readonly resolve: (answer: Answer) => void;
-  readonly onProgress: (progress: ProgressAnswer) => void;
+  readonly resolve: (response: Response) => void;
+  readonly onProgress: (progress: ProgressResponse) => void;
 }
 
 /** A client's connection to a kiosk's local socket. Requests may overlap. Each gets exactly one answer, even if the kiosk dies. */
@@ -58,11 +58,11 @@ export class Connection {
     return this.lost;
   }
 
-  execute(request: Request, onProgress: (progress: ProgressAnswer) => void = () => {}): Promise<Answer> {
+  execute(request: Request, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     if (!this.socket.writable) return Promise.resolve(refusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
-    const response = new Promise<Answer>((resolve) => this.waiting.set(seq, { request, resolve, onProgress }));
+    const response = new Promise<Response>((resolve) => this.waiting.set(seq, { request, resolve, onProgress }));
     this.socket.write(`${JSON.stringify({ seq, request })}\n`);
     withTimeout(response, patienceMs(request), request.op).catch(() => this.settle(seq, silent(request)));
     return response;
@@ -89,11 +89,11 @@ export class Connection {
     }
   }
 
-  private settle(seq: number, answer: Answer): void {
+  private settle(seq: number, response: Response): void {
     const waiting = this.waiting.get(seq);
     if (waiting === undefined) return;
     this.waiting.delete(seq);
-    waiting.resolve(answer);
+    waiting.resolve(response);
   }
 
   private end(): void {
@@ -109,22 +109,22 @@ function patienceMs(request: Request): number {
 }
 
 /** The connection was lost before the answer. */
-function unanswered(request: Request): Answer {
+function unanswered(request: Request): Response {
   if (request.op === 'exit' || request.op === 'stop') return { ok: true, op: request.op };
   return without(request, 'the kiosk ended before it answered');
 }
 
 /** The process exists but does not answer: it is paused or overloaded. */
-function silent(request: Request): Answer {
+function silent(request: Request): Response {
   return without(request, 'the kiosk does not answer');
 }
 
 /** The answer for a request without one. If the request changes state, its outcome is unknown. */
-function without(request: Request, what: string): Answer {
+function without(request: Request, what: string): Response {
   return isChanging(request) ? unknown(request, what) : refusal(request, 'unreachable', what);
 }
 
-function unknown(request: ChangingRequest, what: string): Answer {
+function unknown(request: ChangingRequest, what: string): Response {
   return refusal(
     request,
     'timeout',
@@ -132,6 +132,6 @@ function unknown(request: ChangingRequest, what: string): Answer {
   );
 }
 
-function refusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Answer {
+function refusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

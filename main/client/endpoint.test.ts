@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type EndpointReply, REQUEST_LINE_MAX } from '../../shared/api/endpoint';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
@@ -65,7 +65,7 @@ class Raw {
     return this.replies.splice(0, count);
   }
 
-  async answer(): Promise<Answer & { seq: number }> {
+  async answer(): Promise<Response & { seq: number }> {
     const [reply] = await this.next();
     if (reply === undefined || !('answer' in reply)) throw new Error(`${JSON.stringify(reply)} is no answer`);
     return { ...reply.answer, seq: reply.seq };
@@ -104,7 +104,7 @@ describe('the local endpoint', () => {
   });
 
   it('answers overlapping requests as they complete', async () => {
-    const waiting = new Map<string, (answer: Answer) => void>();
+    const waiting = new Map<string, (response: Response) => void>();
     const client = await open(
       new FakeService((request) =>
         request.op === 'buy' ? new Promise((resolve) => waiting.set(request.id!, resolve)) : { ok: true, op: 'help', text: '' },
@@ -125,9 +125,9 @@ describe('the local endpoint', () => {
       }),
     );
     client.ask(7, { op: 'add_kiosk', kiosk: 4, id: 'c' });
-    const [progress, answer] = await client.next(2);
+    const [progress, response] = await client.next(2);
     expect(progress).toMatchObject({ seq: 7, progress: { progress: 'voting', percent: 50 } });
-    expect(answer).toMatchObject({ seq: 7, answer: { ok: true, members: [1, 4] } });
+    expect(response).toMatchObject({ seq: 7, answer: { ok: true, members: [1, 4] } });
   });
 
   it('accepts lines in any pieces, and many at once', async () => {
@@ -179,10 +179,10 @@ describe('the local endpoint', () => {
   });
 
   it('is not disturbed by a client that disconnects with requests in flight', async () => {
-    let finish: (answer: Answer) => void = () => {};
+    let finish: (response: Response) => void = () => {};
     const service = new FakeService((request) =>
       request.op === 'buy'
-        ? new Promise<Answer>((resolve) => {
+        ? new Promise<Response>((resolve) => {
             finish = resolve;
           })
         : { ok: true, op: 'help', text: '' },

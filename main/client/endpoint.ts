@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { chmod, rm } from 'node:fs/promises';
 import net from 'node:net';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from '../../shared/api/endpoint';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import { requestIdSchema } from '../../shared/commands/fields';
 import { describeIssue } from '../../shared/domain/site';
@@ -105,17 +105,17 @@ class ClientLink {
     const { seq, request } = parsed.value;
     this.inFlight += 1;
     this.regulate();
-    const answer = await this.service.handle(request, { kind: 'operator' }, (progress) => {
+    const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
       // Progress is news: a client that does not keep up can do without.
       if (!this.socket.writableNeedDrain) this.reply({ seq, progress });
     });
     this.inFlight -= 1;
-    this.answer(seq, answer);
+    this.answer(seq, response);
     if (this.finishing && this.inFlight === 0) this.socket.destroySoon();
   }
 
-  private answer(seq: number, answer: Answer): void {
-    this.reply({ seq, currency: this.service.currency, answer });
+  private answer(seq: number, response: Response): void {
+    this.reply({ seq, currency: this.service.currency, answer: response });
   }
 
   private reply(reply: EndpointReply): void {
@@ -132,7 +132,7 @@ class ClientLink {
 }
 
 type ReadRequest =
-  { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly answer: Answer };
+  { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly answer: Response };
 
 function readRequest(line: string): ReadRequest {
   let value: unknown;
@@ -156,7 +156,7 @@ function fields(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 }
 
-function badRequest(message: string, op?: unknown, id?: unknown): Answer {
+function badRequest(message: string, op?: unknown, id?: unknown): Response {
   const requestId = requestIdSchema.safeParse(id);
   return {
     ok: false,

@@ -63,7 +63,7 @@ async function run(args: readonly string[]): Promise<number> {
     return parsed.kind === 'help' ? 0 : USAGE_ERROR;
   }
   if (parsed.kind === 'wrong') {
-    process.stderr.write(`${parsed.sentence}; more: ${ownCommand('client')} --help\n`);
+    process.stderr.write(`${parsed.message}; more: ${ownCommand('client')} --help\n`);
     return USAGE_ERROR;
   }
   const options = parsed.value;

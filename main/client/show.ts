@@ -1,15 +1,15 @@
-import type { Answer, Refusal } from '../../shared/api/responses';
+import type { Refusal, Response } from '../../shared/api/responses';
 import { entryLine, showLines } from '../../shared/commands/output';
-import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../shared/commands/show';
 
 /** Entries per page of `show`. Small pages let the kiosk sell between them. */
 const SHOW_PAGE = 250;
 
-type Ask = (request: ShowRequest) => Promise<Answer>;
+type Ask = (request: ShowRequest) => Promise<Response>;
 /** A page of the log. `first` is the answer with the state. */
 interface Page {
-  readonly first: ShowAnswer;
-  readonly log: ShowAnswer['log'];
+  readonly first: ShowResponse;
+  readonly log: ShowResponse['log'];
   /** The newest slot in the requested range. */
   readonly end: number;
 }
@@ -34,10 +34,10 @@ async function* pages(ask: Ask, request: ShowRequest): AsyncGenerator<Page, Refu
   const end = Math.min(applied, last === undefined ? applied : from + last - 1);
   yield { first, end, log: fromEnd ? [] : upTo(first, end) };
   for (let next = fromEnd ? from : first.nextSlot; next !== undefined && next <= end; ) {
-    const answer = await page(ask, { ...what, from: next, last: Math.min(SHOW_PAGE, end - next + 1), confirm: false });
-    if (!answer.ok) return answer;
-    yield { first, end, log: upTo(answer, end) };
-    next = answer.nextSlot;
+    const response = await page(ask, { ...what, from: next, last: Math.min(SHOW_PAGE, end - next + 1), confirm: false });
+    if (!response.ok) return response;
+    yield { first, end, log: upTo(response, end) };
+    next = response.nextSlot;
   }
   return null;
 }
@@ -56,9 +56,9 @@ export async function* showText(
 }
 
 /** `show` as one answer, by default with the newest 10,000 slots. */
-export async function showWhole(ask: Ask, request: ShowRequest): Promise<ShowAnswer | Refusal> {
+export async function showWhole(ask: Ask, request: ShowRequest): Promise<ShowResponse | Refusal> {
   const read = pages(ask, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
-  const log: ShowAnswer['log'][number][] = [];
+  const log: ShowResponse['log'][number][] = [];
   let next = await read.next();
   let last: Page | null = null;
   for (; !next.done; next = await read.next()) {
@@ -70,12 +70,12 @@ export async function showWhole(ask: Ask, request: ShowRequest): Promise<ShowAns
   return { ...first, log, ...(last.end < first.state.applied ? { nextSlot: last.end + 1 } : {}) };
 }
 
-async function page(ask: Ask, request: ShowRequest): Promise<ShowAnswer | Refusal> {
-  const answer = await ask(request);
-  if (!answer.ok || answer.op === 'show') return answer;
-  return { ok: false, op: 'show', reason: 'unreachable', message: `the kiosk answered ${answer.op} to show: is it another version?` };
+async function page(ask: Ask, request: ShowRequest): Promise<ShowResponse | Refusal> {
+  const response = await ask(request);
+  if (!response.ok || response.op === 'show') return response;
+  return { ok: false, op: 'show', reason: 'unreachable', message: `the kiosk answered ${response.op} to show: is it another version?` };
 }
 
-function upTo(answer: ShowAnswer, end: number): ShowAnswer['log'] {
-  return answer.log.filter(({ slot }) => slot <= end);
+function upTo(response: ShowResponse, end: number): ShowResponse['log'] {
+  return response.log.filter(({ slot }) => slot <= end);
 }

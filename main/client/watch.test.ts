@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import { Client } from './client';
 import { type Endpoint, startEndpoint } from './endpoint';
@@ -20,7 +20,7 @@ describe('status --watch', () => {
   it('prints the status once and whenever it changes, also when the kiosk ends and returns', async () => {
     data = await mkdtemp(path.join(os.tmpdir(), 'qk-watch-'));
     let role = 'leader';
-    const service = { handle: () => Promise.resolve({ ok: true, op: 'status', role } as unknown as Answer) } as unknown as KioskService;
+    const service = { handle: () => Promise.resolve({ ok: true, op: 'status', role } as unknown as Response) } as unknown as KioskService;
     endpoint = await startEndpoint(data, service);
     const lines: { line: number; role?: string; reason?: string }[] = [];
     let look = (): void => undefined;

@@ -100,7 +100,7 @@ it('renews a reserve for its size only after the fair shares have changed', () =
   rig.office.settle();
   rig.connect();
   rig.apply();
-  rig.office.tickets.reserves.sizeOf = () => 'small';
+  rig.office.tickets.reserves.judgeSize = () => 'small';
   rig.wait(100);
   expect(rig.records).toEqual([]);
   rig.office.change({ keep: 11 });

@@ -5,7 +5,7 @@ import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import { reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveParts } from './reserveDeps';
+import type { ReserveDeps } from './reserveDeps';
 
 /** Unless somebody waits for it, a reserve is closed only after this long with a leader. On a flapping link it stays open. */
 const STEADY_MS = 2_000;
@@ -33,7 +33,7 @@ export class Borrower {
   private borrowed: { readonly reserve: string | null; readonly fairShares: string } | null = null;
 
   constructor(
-    private readonly parts: ReserveParts,
+    private readonly deps: ReserveDeps,
     private readonly writer: LedgerWriter,
   ) {}
 
@@ -53,13 +53,13 @@ export class Borrower {
 
   /** A snapshot may have skipped the entry of the command. */
   onInstalled(): void {
-    if (this.asked !== null) this.parts.tell({ type: 'withdraw', requestId: this.asked.requestId });
+    if (this.asked !== null) this.deps.tell({ type: 'withdraw', requestId: this.asked.requestId });
     this.asked = null;
   }
 
   /** @param hurry a client waits for the report */
-  review(hurry: boolean): void {
-    const { replica, tickets, config, rules, now, tell } = this.parts;
+  tick(hurry: boolean): void {
+    const { replica, tickets, config, rules, now, tell } = this.deps;
     this.ledSince = replica.selling ? (this.ledSince ?? now()) : null;
     if (this.ledSince === null || this.asked !== null || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.writer.ledger.length, this.writer.durable)) return;
@@ -74,7 +74,7 @@ export class Borrower {
 
   /** What the site file says and the log does not know yet. */
   private fromSiteFile(): Contents | null {
-    const { config, tickets, replica, now } = this.parts;
+    const { config, tickets, replica, now } = this.deps;
     const { reserves, programme } = tickets();
     const stolen = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
     if (stolen !== undefined) return { op: 'write-off', reserve: stolen.id, soldUpTo: 'stolen' };
@@ -85,7 +85,7 @@ export class Borrower {
 
   /** The next command; null for none, or if a record has to be durable first. @param steady there is time for what is not urgent */
   private next(steady: boolean): Contents | null {
-    const { config, tickets } = this.parts;
+    const { config, tickets } = this.deps;
     const { ledger } = this.writer;
     const { incarnation } = config.self;
     const held = tickets().reserves.heldBy(incarnation);
@@ -99,18 +99,18 @@ export class Borrower {
       // The next reserve under this certificate would be written off too, and so on until the pool is empty. So this one is not ended.
       const isStolen = held?.state === 'stolen' && held.certificate === config.certificate();
       // A lost reserve waits for the operator's write-off.
-      const mayEnd = !isStolen && (!ledger.isLost(reserve) || this.parts.rules.mayEndLost(isEmpty));
+      const mayEnd = !isStolen && (!ledger.isLost(reserve) || this.deps.rules.mayEndLost(isEmpty));
       if (!mayEnd && sales.length === 0) return null;
       return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: mayEnd && sales.length <= REPORTED_MAX };
     }
-    const size = held === undefined ? 'right' : this.sizeOf(held);
+    const size = held === undefined ? 'right' : this.judgeSize(held);
     if (size === 'large' || !ledger.inUse || (steady && (size === 'small' || unreported.length > 0)))
       this.writer.write({ t: 'closed', reserve });
     return null;
   }
 
   private lend(): Contents | null {
-    const { config, tickets } = this.parts;
+    const { config, tickets } = this.deps;
     const { kiosk, incarnation } = config.self;
     const { reserves, now } = tickets();
     const { inUse } = this.writer.ledger;
@@ -120,7 +120,7 @@ export class Borrower {
     }
     const certificate = config.certificate();
     if (config.isRevoked(certificate)) return null;
-    if (inUse) return { op: 'lend', incarnation, certificate, after: reserves.newestOf(kiosk) };
+    if (inUse) return { op: 'lend', incarnation, certificate, after: reserves.findNewest(kiosk) };
     this.writer.write({ t: 'begun', uid: config.uid });
     return null;
   }
@@ -129,19 +129,19 @@ export class Borrower {
    * The size of a reserve counts only if the fair shares have changed since it was lent. Lending and settling do not change them, so
    * kiosks can't keep each other renewing their reserves. See "An idle site writes nothing" in docs/reserves.md.
    */
-  private sizeOf(held: Reserve): 'large' | 'small' | 'right' {
-    const { reserves, now } = this.parts.tickets();
+  private judgeSize(held: Reserve): 'large' | 'small' | 'right' {
+    const { reserves, now } = this.deps.tickets();
     if (reserves.mustReturn(held, now)) return 'large';
     const isUnchanged = this.borrowed?.reserve === held.id && this.borrowed.fairShares === this.fairShares;
-    return isUnchanged ? 'right' : reserves.sizeOf(held, this.members, now);
+    return isUnchanged ? 'right' : reserves.judgeSize(held, this.members, now);
   }
 
   private get fairShares(): string {
-    const { reserves, now } = this.parts.tickets();
+    const { reserves, now } = this.deps.tickets();
     return reserves.fairShares(this.members, now).join();
   }
 
   private get members(): number {
-    return this.parts.tickets().memberships.at(-1)!.members.length;
+    return this.deps.tickets().memberships.at(-1)!.members.length;
   }
 }

@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord } from '../../shared/domain/reserves';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { Message } from '../../shared/log/messages';
@@ -21,7 +21,7 @@ export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancel
   readonly certificate: () => string;
   readonly isRevoked: (certificate: string) => boolean;
   /** False while something other than the network stops this kiosk's sales. */
-  readonly maySellAlone: () => boolean;
+  readonly maySellOffline: () => boolean;
   /** True while this kiosk has a reason, from outside its log, to think that its reserve may have been written off. */
   readonly isFenced: () => boolean;
 }
@@ -66,7 +66,7 @@ export type Effect =
 
 export type Stop =
   /** The disk has lost votes or the ledger of this kiosk: it must not vote again. */
-  | { readonly kind: 'forgot'; readonly why: Said }
+  | { readonly kind: 'forgot'; readonly why: LocalizedMessage }
   /** A majority has a different state: this kiosk's data must not be used again. */
   | { readonly kind: 'contradicted'; readonly why: string }
   /** The log holds commands that this version does not know. */

@@ -3,13 +3,13 @@ import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { RequestId } from '../../shared/commands/fields';
 import { HASH_INTERVAL } from '../../shared/constants';
-import { said, told } from '../../shared/i18n/messages';
+import { appError, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { PersistedState } from '../../shared/log/journal';
 import type { Message } from '../../shared/log/messages';
 import type { Snapshot } from '../../shared/log/snapshot';
-import { type Command, commandsOf, type Value } from '../../shared/log/values';
+import { type Command, commandsIn, type Value } from '../../shared/log/values';
 import { type Committed, type Envelope, type Identity, type Input, type Lsn, type Millis, Replica, type ReplicaView } from '../paxos';
 import { cancelledBy, type Tickets } from '../tickets';
 import { isAutomatic } from './borrower';
@@ -58,7 +58,7 @@ export class Engine {
     private readonly rules: EngineRules = ENGINE_RULES,
   ) {
     this.application = config.application(persisted.snapshot);
-    if (this.application.commandsVersion > config.supports) throw told('too_old', this.application.commandsVersion);
+    if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
     this.replica = new Replica(
       {
@@ -102,9 +102,9 @@ export class Engine {
     for (const event of events) if (event.type === 'message') this.compareVersions(event.message);
     if (!this.stopped) {
       const saved = events.some(({ type }) => type === 'saved');
-      this.replica.step(now, ...events.flatMap((event) => this.inputsOf(event)));
+      this.replica.step(now, ...events.flatMap((event) => this.toInputs(event)));
       this.drain(saved);
-      this.reviewEscrow();
+      this.tickEscrow();
     }
     const { effects } = this;
     this.effects = [];
@@ -117,8 +117,8 @@ export class Engine {
   }
 
   /** The secret in the codes of such a sale's tickets; null if there is no such sale. */
-  secretOf(id: string): number | null {
-    return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.secretOf(id);
+  saleSecret(id: string): number | null {
+    return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
   }
 
   /** The log's answer to a command, if it is certain. Null if the command has to be proposed, also when the ledger will answer it. */
@@ -151,8 +151,8 @@ export class Engine {
   }
 
   /** The time in which a peer almost always answers a small message; 0 if unknown. */
-  answerMs(kiosk: KioskId): Millis {
-    return this.replica.answerMs(kiosk);
+  responseMs(kiosk: KioskId): Millis {
+    return this.replica.responseMs(kiosk);
   }
 
   view(now: Millis): ReplicaView {
@@ -166,11 +166,11 @@ export class Engine {
   }
 
   /** The slot from which a kiosk is excluded from the site; null if it is not. */
-  shutOutFrom(identity: Identity): Slot | null {
-    return this.replica.shutOutFrom(identity);
+  fencedFrom(identity: Identity): Slot | null {
+    return this.replica.fencedFrom(identity);
   }
 
-  private inputsOf(event: Event): readonly Input[] {
+  private toInputs(event: Event): readonly Input[] {
     if (this.escrow.intercepts(event)) return [];
     switch (event.type) {
       case 'recorded':
@@ -185,14 +185,14 @@ export class Engine {
   }
 
   /** Lets the escrow and the replica take turns until neither has anything left to do. */
-  private reviewEscrow(): void {
-    if (!this.stopped && this.escrow.lostLedger) this.stop({ kind: 'forgot', why: said('ledger_gone') });
+  private tickEscrow(): void {
+    if (!this.stopped && this.escrow.lostLedger) this.stop({ kind: 'forgot', why: localized('ledger_gone') });
     if (this.stopped) return;
-    this.escrow.review();
+    this.escrow.tick();
     if (this.inputs.length === 0) return;
     this.replica.step(this.now, ...this.inputs.splice(0));
     this.drain(false);
-    this.reviewEscrow();
+    this.tickEscrow();
   }
 
   private appended(): Input {
@@ -233,9 +233,9 @@ export class Engine {
       if (ready.contradicted !== null) this.stop({ kind: 'contradicted', why: ready.contradicted });
       else if (ready.amnesia !== null) this.stop({ kind: 'forgot', why: ready.amnesia });
       if (this.stopped) return;
-      for (const id of ready.departed) {
+      for (const id of ready.inFlight) {
         this.effects.push({ type: 'departed', id });
-        this.escrow.onDeparted(id);
+        this.escrow.onInFlight(id);
       }
       this.write(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
@@ -297,10 +297,10 @@ export class Engine {
       return false;
     }
     const results = this.application.apply(slot, value);
-    this.commandsSinceSnapshot += commandsOf(value).length;
+    this.commandsSinceSnapshot += commandsIn(value).length;
     const hash = this.application.hashLater();
     this.effects.push({ type: 'applied', entry: new Applied(slot, ballot, value, results, hash) });
-    for (const [index, command] of commandsOf(value).entries()) this.escrow.onApplied(command, results[index]!);
+    for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     if (slot % HASH_INTERVAL === 0) this.replica.step(this.now, { type: 'applied', slot, hash: hash() });
     return true;
   }

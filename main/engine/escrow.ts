@@ -8,7 +8,7 @@ import { Borrower, isAutomatic } from './borrower';
 import type { Event } from './effects';
 import { LedgerWriter } from './ledgerWriter';
 import { Recalls } from './recalls';
-import type { ReserveParts } from './reserveDeps';
+import type { ReserveDeps } from './reserveDeps';
 import { Seller } from './seller';
 
 /** What a kiosk has to know after a power cut to sell alone: its reserve and its membership, the prices, the clerks and their drawers. */
@@ -25,14 +25,14 @@ export class Escrow {
   private isDue = false;
 
   constructor(
-    private readonly parts: ReserveParts,
+    private readonly deps: ReserveDeps,
     records: readonly LedgerRecord[],
   ) {
-    this.ledger = new Ledger(parts.tickets, records);
-    this.writer = new LedgerWriter(parts, this.ledger);
-    this.seller = new Seller(parts, this.writer, (id) => this.recalls.hasDeparted(id));
-    this.borrower = new Borrower(parts, this.writer);
-    this.recalls = new Recalls(parts, this.ledger);
+    this.ledger = new Ledger(deps.tickets, records);
+    this.writer = new LedgerWriter(deps, this.ledger);
+    this.seller = new Seller(deps, this.writer, (id) => this.recalls.isInFlight(id));
+    this.borrower = new Borrower(deps, this.writer);
+    this.recalls = new Recalls(deps, this.ledger);
   }
 
   /** Buys are sold from the reserve. */
@@ -42,27 +42,27 @@ export class Escrow {
 
   /** The log shows a reserve of this incarnation, which asks for none before it has a ledger. */
   get lostLedger(): boolean {
-    return this.ledger.length === 0 && this.parts.tickets().reserves.heldBy(this.parts.config.self.incarnation) !== undefined;
+    return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation) !== undefined;
   }
 
   /** The reserve of this kiosk that waits for a write-off, because the ledger may lack some of its sales; null for none. */
   get lostReserve(): Reserve | null {
-    const held = this.parts.tickets().reserves.heldBy(this.parts.config.self.incarnation);
+    const held = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
     return held !== undefined && this.ledger.isLost(held.id) ? held : null;
   }
 
   /** Null if this kiosk has never asked for a reserve. */
   view(): OwnReserve | null {
-    const { ledger, alone } = this;
+    const { ledger, alone: offline } = this;
     if (ledger.length === 0) return null;
     const { reserve } = this.seller;
     const left = reserve?.items.map(({ event }) => ({ event, n: ledger.unsold(reserve, event).length })) ?? [];
-    return { alone, left, unreported: ledger.unreported().map(({ sale }) => sale), reported: this.borrower.reported };
+    return { alone: offline, left, unreported: ledger.unreported().map(({ sale }) => sale), reported: this.borrower.reported };
   }
 
   /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
-  refusalOf(command: BuyCommand): Refused | null {
-    return this.seller.refusalOf(command);
+  findRefusal(command: BuyCommand): Refused | null {
+    return this.seller.findRefusal(command);
   }
 
   /** Whether the holder of a reserve is known to run. */
@@ -88,15 +88,15 @@ export class Escrow {
     return false;
   }
 
-  onDeparted(id: RequestId): void {
-    this.recalls.onDeparted(id);
+  onInFlight(id: RequestId): void {
+    this.recalls.onInFlight(id);
   }
 
   onApplied(command: Command, result: CommandResult): void {
     if (result.ok || result.reason !== 'lent') this.seller.onAnswered(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.parts.tell({ type: 'save-chosen' });
+    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.deps.tell({ type: 'save-chosen' });
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 
@@ -107,12 +107,12 @@ export class Escrow {
   }
 
   /** Runs after every step of the replica. */
-  review(): void {
-    this.seller.review();
+  tick(): void {
+    this.seller.tick();
     if (this.isDue) {
       this.isDue = false;
-      this.recalls.review();
-      this.borrower.review(this.seller.awaitsReport);
+      this.recalls.tick();
+      this.borrower.tick(this.seller.awaitsReport);
     }
     this.writer.flush();
   }

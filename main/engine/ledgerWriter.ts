@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shared/api/responses';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { Command } from '../../shared/log/values';
 import type { Ledger } from '../tickets';
-import type { ReserveParts } from './reserveDeps';
+import type { ReserveDeps } from './reserveDeps';
 
 /** The one writer of the ledger. It holds back every answer until the records before it are durable. One write runs at a time. */
 export class LedgerWriter {
@@ -13,7 +13,7 @@ export class LedgerWriter {
   private answers: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
 
   constructor(
-    private readonly parts: ReserveParts,
+    private readonly deps: ReserveDeps,
     readonly ledger: Ledger,
   ) {
     this.durable = ledger.length;
@@ -26,7 +26,7 @@ export class LedgerWriter {
 
   answer(command: Command, result: CommandResult): void {
     // If the disk hangs, the client must not hear "not sold".
-    this.parts.emit({ type: 'departed', id: command.requestId });
+    this.deps.emit({ type: 'departed', id: command.requestId });
     this.answers.push({ command, result, after: this.ledger.length });
   }
 
@@ -37,7 +37,7 @@ export class LedgerWriter {
 
   /** Gives the answers that are due, and starts the next write. */
   flush(): void {
-    const { rules, emit } = this.parts;
+    const { rules, emit } = this.deps;
     while (this.answers.length > 0 && rules.mayAnswer(this.answers[0]!.after, this.durable)) {
       const { command, result } = this.answers.shift()!;
       emit({ type: 'answered', command, result });

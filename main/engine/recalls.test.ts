@@ -41,7 +41,7 @@ it('does not try again what was cancelled meanwhile', () => {
 
 it('gives up the reserve of a running kiosk only after ten seconds with a leader', () => {
   const rig = recalling();
-  rig.config.maySellAlone = () => false;
+  rig.config.maySellOffline = () => false;
   rig.wait(60_000);
   rig.connect();
   rig.apply();

@@ -4,7 +4,7 @@ import type { Reserve } from '../../shared/domain/reserves';
 import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import type { Ledger, Recalling } from '../tickets';
-import type { ReserveParts } from './reserveDeps';
+import type { ReserveDeps } from './reserveDeps';
 
 /** A command waits this long for the reserve of a kiosk that is not reached. */
 const RECALL_MS = 1_000;
@@ -22,18 +22,18 @@ interface Recall {
 /** Tries this kiosk's commands again after the result `lent`, until the log has a final answer. */
 export class Recalls {
   /** Unanswered commands that may get that result, and whether they have left this kiosk. */
-  private readonly asked = new Map<RequestId, { readonly command: Recalling; departed: boolean }>();
+  private readonly asked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that did not come back within PATIENCE_MS. The next customers do not wait that long again. */
   private readonly stuck = new Set<string>();
 
   constructor(
-    private readonly parts: ReserveParts,
+    private readonly deps: ReserveDeps,
     private readonly ledger: Ledger,
   ) {
-    for (const command of parts.replica.view(0).pending) {
+    for (const command of deps.replica.view(0).pending) {
       this.intercepts(command);
-      this.onDeparted(command.requestId);
+      this.onInFlight(command.requestId);
     }
   }
 
@@ -45,24 +45,24 @@ export class Recalls {
   /** A client gives a command. @returns true if the replica must not get it, because it is being tried already */
   intercepts(command: Command): boolean {
     const mayRecall = command.op === 'buy' || command.op === 'hold' || (command.op === 'change' && command.change.kind === 'remove');
-    if (mayRecall && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, departed: false });
+    if (mayRecall && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, inFlight: false });
     return this.recalls.has(command.requestId);
   }
 
-  hasDeparted(id: RequestId): boolean {
-    return this.asked.get(id)?.departed === true;
+  isInFlight(id: RequestId): boolean {
+    return this.asked.get(id)?.inFlight === true;
   }
 
-  onDeparted(id: RequestId): void {
+  onInFlight(id: RequestId): void {
     const asked = this.asked.get(id);
-    if (asked !== undefined) asked.departed = true;
+    if (asked !== undefined) asked.inFlight = true;
   }
 
   /** A command that has left this kiosk may still complete, as its client was told. */
   onWithdrawn(id: RequestId): void {
     const recall = this.recalls.get(id);
-    if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.parts.now() };
-    else if (this.asked.get(id)?.departed === false) this.asked.delete(id);
+    if (recall !== undefined) recall.awaited ??= { reserves: [], since: this.deps.now() };
+    else if (this.asked.get(id)?.inFlight === false) this.asked.delete(id);
   }
 
   onApplied({ requestId }: Command, result: CommandResult): void {
@@ -72,27 +72,27 @@ export class Recalls {
 
   /** A snapshot may have skipped any result. */
   onInstalled(): void {
-    const tickets = this.parts.tickets();
-    for (const [id, { command, departed }] of this.asked) {
+    const tickets = this.deps.tickets();
+    for (const [id, { command, inFlight }] of this.asked) {
       if (tickets.answer(command) !== null) this.forget(id);
-      else if (departed && tickets.reserves.state() !== null && this.parts.replica.isSending(id)) this.waitFor(id, []);
+      else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
   }
 
-  review(): void {
-    const { tickets, replica } = this.parts;
+  tick(): void {
+    const { tickets, replica } = this.deps;
     for (const [id, recall] of this.recalls) {
       // It may have been cancelled, or sold from this kiosk's own reserve.
       if (tickets().answer(recall.command) !== null || this.ledger.ofRequest(id) !== undefined) this.forget(id);
       else if (replica.selling) this.retryIfDue(recall);
       // Without a leader nobody can settle, so that time does not count.
-      else recall.startedAt = this.parts.now();
+      else recall.startedAt = this.deps.now();
     }
   }
 
   /** Whether the holder of a reserve is this kiosk, or answers it directly or through another one. A reserve that this kiosk has lost has no holder. */
   reaches({ id, kiosk, incarnation }: Reserve): boolean {
-    const { config, replica, now, tickets } = this.parts;
+    const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;
     if (kiosk === config.self.kiosk) return incarnation === config.self.incarnation && !this.ledger.isLost(id);
     const peers = replica.view(now()).peers.filter(({ reached }) => reached);
@@ -103,15 +103,15 @@ export class Recalls {
   private waitFor(id: RequestId, reserves: readonly string[]): void {
     const command = this.asked.get(id)?.command;
     if (command === undefined) return;
-    const now = this.parts.now();
+    const now = this.deps.now();
     // The result may be that of another kiosk's try. From here on this one may take effect, too.
-    this.onDeparted(id);
-    this.parts.emit({ type: 'departed', id });
+    this.onInFlight(id);
+    this.deps.emit({ type: 'departed', id });
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
   }
 
   private retryIfDue(recall: Recall): void {
-    const { tickets, now, tell } = this.parts;
+    const { tickets, now, tell } = this.deps;
     const { awaited, command, startedAt } = recall;
     if (awaited === null) return;
     const missing = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));

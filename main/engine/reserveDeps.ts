@@ -4,7 +4,7 @@ import type { Effect, EngineConfig } from './effects';
 import type { EngineRules } from './rules';
 
 /** What the parts that deal with reserves need of the engine. */
-export interface ReserveParts {
+export interface ReserveDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
   readonly replica: Pick<Replica, 'selling' | 'electing' | 'siteTime' | 'view' | 'isSending'>;

@@ -20,7 +20,7 @@ describe('an offline kiosk', () => {
   });
 
   it.each<[string, (rig: Rig) => unknown]>([
-    ['it is fenced', ({ config }) => Object.assign(config, { maySellAlone: () => false })],
+    ['it is fenced', ({ config }) => Object.assign(config, { maySellOffline: () => false })],
     [
       'the certificate of its reserve is revoked',
       ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),
@@ -60,7 +60,7 @@ describe('an offline kiosk', () => {
   it('records whether the request was already in flight', () => {
     const rig = new Rig();
     rig.ask(order('a'));
-    rig.escrow.onDeparted('a');
+    rig.escrow.onInFlight('a');
     rig.sell('b');
     expect(rig.escrow.ledger.unreported().map(({ gaveUp }) => gaveUp)).toEqual([true, undefined]);
   });

@@ -1,12 +1,12 @@
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/reserves';
-import { say } from '../../shared/i18n/messages';
+import { messageFields } from '../../shared/i18n/messages';
 import type { Command } from '../../shared/log/values';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';
 import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveParts } from './reserveDeps';
+import type { ReserveDeps } from './reserveDeps';
 
 /** A buy waits until the kiosk has been without a leader for this long. It is less than the time after which a client hears `no_majority`. */
 const ALONE_MS = 500;
@@ -28,17 +28,17 @@ export class Seller {
   private readonly inherited: ReadonlySet<RequestId>;
 
   constructor(
-    private readonly parts: ReserveParts,
+    private readonly deps: ReserveDeps,
     private readonly writer: LedgerWriter,
-    private readonly hasDeparted: (id: RequestId) => boolean,
+    private readonly isInFlight: (id: RequestId) => boolean,
   ) {
     this.ledger = writer.ledger;
-    this.inherited = new Set(parts.replica.view(0).pending.map(({ requestId }) => requestId));
+    this.inherited = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
   /** The reserve that this kiosk may sell from: open in its log, and not closed in its ledger. */
   get reserve(): Reserve | null {
-    const { config, tickets } = this.parts;
+    const { config, tickets } = this.deps;
     const { incarnation } = config.self;
     const reserve = tickets().reserves.heldBy(incarnation);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
@@ -47,9 +47,9 @@ export class Seller {
 
   /** Buys are sold from the reserve. */
   get alone(): boolean {
-    const { replica, config } = this.parts;
+    const { replica, config } = this.deps;
     if (this.reserve === null || replica.selling) return false;
-    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && config.maySellAlone();
+    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && config.maySellOffline();
   }
 
   /** A client waits until this kiosk's sales are reported. */
@@ -58,7 +58,7 @@ export class Seller {
   }
 
   /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
-  refusalOf(command: BuyCommand): Refused | null {
+  findRefusal(command: BuyCommand): Refused | null {
     const planned = this.alone ? this.plan(command) : null;
     return planned !== null && 'ok' in planned ? planned : null;
   }
@@ -86,12 +86,12 @@ export class Seller {
 
   /** A snapshot may have answered any buy. */
   onInstalled(): void {
-    for (const [id, command] of this.buys) if (this.parts.tickets().answer(command) !== null) this.buys.delete(id);
+    for (const [id, command] of this.buys) if (this.deps.tickets().answer(command) !== null) this.buys.delete(id);
   }
 
   /** Runs after every step. */
-  review(): void {
-    const { replica, config, now } = this.parts;
+  tick(): void {
+    const { replica, config, now } = this.deps;
     this.ledAt ??= now();
     if (this.ledger.length === 0) return;
     if (replica.selling) {
@@ -106,18 +106,18 @@ export class Seller {
   }
 
   private get leaderlessMs(): Millis {
-    return this.ledAt === null ? 0 : this.parts.now() - this.ledAt;
+    return this.ledAt === null ? 0 : this.deps.now() - this.ledAt;
   }
 
   private plan(command: BuyCommand): ReserveSale | Refused {
-    const { replica, tickets, now } = this.parts;
+    const { replica, tickets, now } = this.deps;
     const time = this.epoch === null ? replica.siteTime : Math.round(this.epoch + now());
     return this.ledger.planSale(command, this.reserve!, Math.max(time, tickets().now));
   }
 
   /** A buy that can't be sold here goes on waiting for a leader. */
   private sell(command: BuyCommand): void {
-    const { replica, tickets, now, tell } = this.parts;
+    const { replica, tickets, now, tell } = this.deps;
     const { requestId } = command;
     const sale = this.plan(command);
     if ('ok' in sale) return;
@@ -126,18 +126,19 @@ export class Seller {
     if (isBeingCancelled || this.inherited.has(requestId) || tickets().answer(command) !== null) return;
     // Give up the try through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
     tell({ type: 'withdraw', requestId });
-    this.record(command, { t: 'sale', sale: this.hasDeparted(requestId) ? { ...sale, gaveUp: true } : sale });
+    this.record(command, { t: 'sale', sale: this.isInFlight(requestId) ? { ...sale, gaveUp: true } : sale });
   }
 
   /** @returns false if the command has to wait for the report */
   private handle(command: Command): boolean {
-    const { ledger, writer, parts } = this;
+    const { ledger, writer, deps } = this;
     const known = ledger.answer(command);
     const made = this.unreportedIn(command);
     const missed = this.missedBy(command);
     if (known !== null) writer.answer(command, known);
-    else if (missed !== null) writer.answer(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...say('sold_alone', missed) });
-    else if (made === null) parts.tell({ type: 'propose', command });
+    else if (missed !== null)
+      writer.answer(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...messageFields('sold_alone', missed) });
+    else if (made === null) deps.tell({ type: 'propose', command });
     else if ((command.op === 'print' || command.op === 'confirm') && !ledger.isClosed(reserveOfSale(made.sale))) {
       const page = ledger.planPage(command, made);
       if ('ok' in page) writer.answer(command, page);
@@ -155,8 +156,8 @@ export class Seller {
   private missedBy(command: Command): string | null {
     const made = command.op === 'cancel' ? this.ledger.ofRequest(command.target) : undefined;
     if (made === undefined) return null;
-    const sale = this.parts.tickets().sales.reported(made);
-    return (sale === null ? !this.parts.replica.selling : sale.requestId !== made.requestId) ? made.sale : null;
+    const sale = this.deps.tickets().sales.reported(made);
+    return (sale === null ? !this.deps.replica.selling : sale.requestId !== made.requestId) ? made.sale : null;
   }
 
   /** The unreported sale that this command depends on; null for none. */

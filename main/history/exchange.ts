@@ -3,13 +3,13 @@ import type { Message } from '../../shared/log/messages';
 import { Pace } from '../paxos';
 import type { History } from './history';
 
-export interface HistoryExchangePorts {
+export interface HistoryExchangeDeps {
   readonly now: () => number;
   readonly send: (to: KioskId, message: Message) => void;
   /** A linked peer that has the whole history, or null. */
   readonly source: () => KioskId | null;
   /** How long a peer may take for a small answer. */
-  readonly answerMs: (kiosk: KioskId) => number;
+  readonly responseMs: (kiosk: KioskId) => number;
   /** The history on this kiosk now begins with this slot. */
   readonly onFirstSlot: (slot: number) => void;
   /** Received history could not be written. */
@@ -29,15 +29,15 @@ export class HistoryExchange {
 
   constructor(
     private readonly history: History,
-    private readonly ports: HistoryExchangePorts,
+    private readonly deps: HistoryExchangeDeps,
   ) {}
 
   /** Called regularly. */
-  review(): void {
+  tick(): void {
     this.tell();
     const { asked } = this;
     if (asked !== null) {
-      if (!this.pace.isLate(this.ports.now() - asked.at, this.ports.answerMs(asked.kiosk))) return;
+      if (!this.pace.isLate(this.deps.now() - asked.at, this.deps.responseMs(asked.kiosk))) return;
       this.pace.failed();
     }
     this.ask();
@@ -56,13 +56,13 @@ export class HistoryExchange {
 
   private ask(): void {
     const to = this.history.missingTo;
-    const kiosk = to === null ? null : this.ports.source();
+    const kiosk = to === null ? null : this.deps.source();
     if (to === null || kiosk === null) {
       this.asked = null;
       return;
     }
-    this.asked = { kiosk, to, at: this.ports.now() };
-    this.ports.send(kiosk, { t: 'history-request', to, bytes: this.pace.bytes });
+    this.asked = { kiosk, to, at: this.deps.now() };
+    this.deps.send(kiosk, { t: 'history-request', to, bytes: this.pace.bytes });
   }
 
   private async sendPage(to: KioskId, { to: slot, bytes }: Extract<Message, { t: 'history-request' }>): Promise<void> {
@@ -70,10 +70,10 @@ export class HistoryExchange {
     this.isSending = true;
     try {
       const page = await this.history.page(slot, bytes);
-      if (page !== null) this.ports.send(to, page);
+      if (page !== null) this.deps.send(to, page);
     } catch (error) {
       // The other kiosk will ask again, or ask another one. A read error here doesn't stop this kiosk.
-      this.ports.log(`can't read the history up to slot ${slot} for kiosk ${to}: ${(error as Error).message}`);
+      this.deps.log(`can't read the history up to slot ${slot} for kiosk ${to}: ${(error as Error).message}`);
     } finally {
       this.isSending = false;
     }
@@ -81,11 +81,11 @@ export class HistoryExchange {
 
   private async take(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
     const { kiosk, at } = this.asked!;
-    this.pace.arrived(this.ports.now() - at, this.ports.answerMs(kiosk));
+    this.pace.arrived(this.deps.now() - at, this.deps.responseMs(kiosk));
     try {
       if (!(await this.history.take(message))) return;
     } catch (error) {
-      this.ports.onFault(error as Error);
+      this.deps.onFault(error as Error);
       return;
     }
     this.asked = null;
@@ -97,6 +97,6 @@ export class HistoryExchange {
     const { firstSlot } = this.history;
     if (firstSlot === this.toldSlot) return;
     this.toldSlot = firstSlot;
-    this.ports.onFirstSlot(firstSlot);
+    this.deps.onFirstSlot(firstSlot);
   }
 }

@@ -47,7 +47,7 @@ class Keeper {
     this.historyExchange = new HistoryExchange(history, {
       now: () => this.now,
       send: (_to, message) => this.sent.push(message),
-      answerMs: () => 0,
+      responseMs: () => 0,
       source: () => 2,
       onFirstSlot: (slot) => {
         this.firstSlot = slot;
@@ -86,7 +86,7 @@ class Keeper {
 async function exchange(asker: Keeper, giver: Keeper): Promise<number> {
   let pages = 0;
   asker.now += 10_000;
-  asker.historyExchange.review();
+  asker.historyExchange.tick();
   for (;;) {
     await new Promise(setImmediate);
     const asked = asker.sent.shift();

@@ -3,7 +3,7 @@ import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { Message } from '../../shared/log/messages';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';
@@ -67,7 +67,7 @@ export class History {
   async lastSoldAt(): Promise<number | null> {
     for (let to = this.archive.last; to > 0; ) {
       const entries = await this.archive.readBack(to, SENT_BYTES);
-      const command = entries.flatMap(({ value }) => commandsOf(value)).at(-1);
+      const command = entries.flatMap(({ value }) => commandsIn(value)).at(-1);
       if (entries.length === 0 || command !== undefined) return command?.at ?? null;
       to = entries[0]!.slot - 1;
     }

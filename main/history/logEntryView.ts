@@ -1,7 +1,7 @@
 import type { CommandView } from '../../shared/api/actions';
 import type { CommandResult, LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import { formatBallot } from '../../shared/ballot';
-import { loggedDefinitionOf } from '../../shared/commands';
+import { findLoggedDefinition } from '../../shared/commands';
 import { ALPHA } from '../../shared/constants';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { Command } from '../../shared/log/values';
@@ -55,16 +55,16 @@ export function commandView(command: Command): CommandView {
     ...(approver === undefined ? {} : { approver }),
     at,
     op,
-    ...loggedDefinitionOf(op).logged(command as never),
+    ...findLoggedDefinition(op).logged(command as never),
   };
 }
 
 function logged(command: Command, result: CommandResult): LoggedCommand {
-  return { ...commandView(command), result: resultOf(result) };
+  return { ...commandView(command), result: summarizeResult(result) };
 }
 
-function resultOf(result: CommandResult): LoggedCommand['result'] {
+function summarizeResult(result: CommandResult): LoggedCommand['result'] {
   const duplicate = result.duplicate ? { duplicate: true as const } : {};
   if (!result.ok) return { ok: false, reason: result.reason, ...(result.first === undefined ? {} : { first: result.first }), ...duplicate };
-  return { ok: true, ...loggedDefinitionOf(result.op).loggedResult(result as never), ...duplicate };
+  return { ok: true, ...findLoggedDefinition(result.op).loggedResult(result as never), ...duplicate };
 }

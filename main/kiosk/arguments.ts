@@ -18,7 +18,7 @@ export type KioskArgumentsResult =
   | { readonly ok: true; readonly value: KioskArguments }
   | {
       readonly ok: false;
-      readonly sentence: string;
+      readonly message: string;
       /** The other arguments, if only the kiosk id is missing: an installed kiosk knows its own. */
       readonly unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'> | null;
     };
@@ -39,14 +39,14 @@ export function readKioskArguments(args: readonly string[]): KioskArgumentsResul
     if (VALUED.includes(word)) {
       if (inline === undefined) index += 1;
       const value = inline ?? args[index];
-      if (value === undefined || value === '') return { ok: false, sentence: `${word} needs a value; use: ${KIOSK_USAGE}`, unnamed: null };
+      if (value === undefined || value === '') return { ok: false, message: `${word} needs a value; use: ${KIOSK_USAGE}`, unnamed: null };
       values.set(word, word === '--metrics' ? value : fromCaller(value));
     } else if (!word.startsWith('-')) {
       const id = /^\d+$/.test(word) ? Number(word) : Number.NaN;
       if (!(id >= 1 && id <= KIOSK_ID_MAX) || kiosk !== null)
         return {
           ok: false,
-          sentence: `a kiosk id is a whole number from 1 to ${KIOSK_ID_MAX}, not "${word}"; use: ${KIOSK_USAGE}`,
+          message: `a kiosk id is a whole number from 1 to ${KIOSK_ID_MAX}, not "${word}"; use: ${KIOSK_USAGE}`,
           unnamed: null,
         };
       kiosk = id;
@@ -55,8 +55,8 @@ export function readKioskArguments(args: readonly string[]): KioskArgumentsResul
   const served = values.get('--metrics');
   const metrics = served === undefined || served === METRICS_OFF ? null : readMetricsAddress(served);
   if (served !== undefined && served !== METRICS_OFF && metrics === null)
-    return { ok: false, sentence: `--metrics is a port, HOST:PORT or ${METRICS_OFF}, not "${served}"; use: ${KIOSK_USAGE}`, unnamed: null };
+    return { ok: false, message: `--metrics is a port, HOST:PORT or ${METRICS_OFF}, not "${served}"; use: ${KIOSK_USAGE}`, unnamed: null };
   const others = { dataPath: values.get('--data') ?? null, rejoin: args.includes('--rejoin'), metrics };
-  if (kiosk === null) return { ok: false, sentence: `give the kiosk's number; use: ${KIOSK_USAGE}`, unnamed: others };
+  if (kiosk === null) return { ok: false, message: `give the kiosk's number; use: ${KIOSK_USAGE}`, unnamed: others };
   return { ok: true, value: { kiosk, sitePath: values.get('--site') ?? demoSiteFile(), ...others } };
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { codeOf as codeAt, secretOf } from './testing/codes';
+import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 import { Processes } from './testing/processes';
 
 /** The commands of a box office's day, as an operator types them at a running kiosk. */
@@ -12,11 +12,11 @@ beforeEach(async () => {
 afterEach(() => site.remove());
 
 async function say(line: string) {
-  const { answers, status } = await site.client(1, line.split(' '));
-  return { ...answers.at(-1)!, exit: status } as Record<string, unknown>;
+  const { answers: responses, status } = await site.client(1, line.split(' '));
+  return { ...responses.at(-1)!, exit: status } as Record<string, unknown>;
 }
 
-function codeOf(event: string, number: number, sale: string, secret = 1): Promise<string> {
+function encodeTicket(event: string, number: number, sale: string, secret = 1): Promise<string> {
   return codeAt(site, { event, number, sale, secret });
 }
 
@@ -64,10 +64,10 @@ describe('with the command-line client', () => {
   it('a ticket admits one person, and verify says when that was', { timeout: 120_000 }, async () => {
     // Ids that clients choose can be guessed.
     const sold = await say('buy 2 gala --id 1');
-    const secret = await secretOf(site, 1, '1');
-    const [one, two] = await Promise.all([1, 2].map((number) => codeOf('gala', number, String(sold.sale), secret)));
+    const secret = await saleSecret(site, 1, '1');
+    const [one, two] = await Promise.all([1, 2].map((number) => encodeTicket('gala', number, String(sold.sale), secret)));
     // Signed with the key of a stolen kiosk, in the name of a real sale.
-    const forged = await codeOf('gala', 1, String(sold.sale));
+    const forged = await encodeTicket('gala', 1, String(sold.sale));
     for (const word of ['admit', 'verify'])
       expect(await say(`${word} ${forged}`)).toMatchObject({
         ok: false,
@@ -88,7 +88,7 @@ describe('with the command-line client', () => {
         exit: 1,
       });
     // A signed code with a number of another sale.
-    const stray = await codeOf('gala', 4, String(sold.sale), secret);
+    const stray = await encodeTicket('gala', 4, String(sold.sale), secret);
     for (const word of ['admit', 'verify'])
       expect(await say(`${word} ${stray}`)).toMatchObject({
         ok: false,
@@ -107,16 +107,16 @@ describe('with the command-line client', () => {
       });
     // Signed with a stolen key: the log has no such sale.
     for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${await codeOf('gala', 1, '1.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale', exit: 1 });
+      expect(await say(`${word} ${await encodeTicket('gala', 1, '1.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale', exit: 1 });
     // Signed, but this kiosk does not know the sale yet.
-    expect(await say(`verify ${await codeOf('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
-    expect(await say(`admit ${await codeOf('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(await say(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
+    expect(await say(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect(await say('verify QK2NONSENSE')).toMatchObject({ ok: false, reason: 'bad_code', exit: 1 });
     expect(await say(`admit ${one}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // A new signing key is used without a restart. Tickets of the old one stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
     await expect.poll(() => site.words(1), { timeout: 20_000 }).toContain('valid keys: 2');
-    const renewed = await codeOf('gala', 1, String(sold.sale), secret);
+    const renewed = await encodeTicket('gala', 1, String(sold.sale), secret);
     expect(renewed).not.toBe(one);
     for (const code of [one, renewed]) expect(await say(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
@@ -129,7 +129,7 @@ describe('with the command-line client', () => {
 
   it('currency, time zone and place are those of the log, whatever the site file says', { timeout: 120_000 }, async () => {
     const sold = await say('buy 1 gala --id 1');
-    const code = await codeOf('gala', 1, String(sold.sale), await secretOf(site, 1, '1'));
+    const code = await encodeTicket('gala', 1, String(sold.sale), await saleSecret(site, 1, '1'));
     await site.end(1);
     await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
     await site.start(1);

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/status';
 import { DiskSite } from './testing/disks';
 import { cast, checkBooks, sellsAt, THREE } from './testing/trade';
 
@@ -26,7 +26,7 @@ describe('on a machine with thirty busy processes', { timeout: 120_000 }, () => 
     const [leader, ...others] = await cast(site, THREE, 'leader');
     await site.kiosk(leader).end('SIGKILL');
     for (const kiosk of others) await sellsAt(site, kiosk);
-    const { ballot } = (await site.ask(others[0]!, { op: 'status' })) as StatusAnswer;
+    const { ballot } = (await site.ask(others[0]!, { op: 'status' })) as StatusResponse;
     expect(Number(ballot!.split('.')[0]), ballot!).toBeLessThanOrEqual(ROUNDS_MAX);
     await checkBooks(site, others);
   });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Clock, findClockLibrary } from '../../e2e/nemesis/clock';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { Processes } from './testing/processes';
 
@@ -18,11 +18,11 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
     site.within = (kiosk) => (kiosk === 2 ? ['env', ...environment] : []);
     const begun = Date.now();
     await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
-    const status = async () => (await site.ask(2, { op: 'status' })) as StatusAnswer;
+    const status = async () => (await site.ask(2, { op: 'status' })) as StatusResponse;
     await expect.poll(async () => (await status()).warnings.join(), POLL).toContain("this machine's clock is 13 h 0 min ahead");
     await expect.poll(async () => (await status()).leader, POLL).not.toBe(2);
     expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
-    const { log } = (await site.ask(1, { op: 'show' })) as ShowAnswer;
+    const { log } = (await site.ask(1, { op: 'show' })) as ShowResponse;
     const sold = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;
     expect(sold).toBeGreaterThanOrEqual(begun);
     expect(sold).toBeLessThanOrEqual(Date.now());

@@ -1,9 +1,9 @@
 import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Answer } from '../../shared/api/responses';
-import type { BuyAnswer } from '../../shared/commands/buy';
-import type { ShowAnswer } from '../../shared/commands/show';
+import type { Response } from '../../shared/api/responses';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { ShowResponse } from '../../shared/commands/show';
 import { Processes } from './testing/processes';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
@@ -17,17 +17,17 @@ beforeEach(async () => {
 });
 afterEach(() => site.remove());
 
-function buy(kiosk: number, id: string, n = 1): Promise<Answer> {
+function buy(kiosk: number, id: string, n = 1): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs: 10_000 });
 }
 
 async function sells(kiosk: number, id: string, n = 1): Promise<readonly number[]> {
   await expect.poll(() => buy(kiosk, id, n), POLL).toMatchObject({ ok: true });
-  return ((await buy(kiosk, id, n)) as BuyAnswer).tickets;
+  return ((await buy(kiosk, id, n)) as BuyResponse).tickets;
 }
 
-async function show(kiosk: number): Promise<ShowAnswer> {
-  return (await site.ask(kiosk, { op: 'show' })) as ShowAnswer;
+async function show(kiosk: number): Promise<ShowResponse> {
+  return (await site.ask(kiosk, { op: 'show' })) as ShowResponse;
 }
 
 function operator(program: string, ...args: string[]) {

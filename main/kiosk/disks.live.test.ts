@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from './testing/disks';
 import { slowFile, withoutStrace } from './testing/kills';
@@ -37,11 +37,11 @@ async function sellIntoFailure(at: DiskSite, kiosks: readonly number[], victim: 
   if (failure === 'EROFS') await at.failDisk(victim, failure);
   const sellers = kiosks.map((kiosk) => keepSelling(at, kiosk, () => over));
   if (failure !== 'EROFS') await at.failDisk(victim, failure);
-  const sentence = await at.kiosk(victim).said(/has stopped voting/);
+  const message = await at.kiosk(victim).said(/has stopped voting/);
   over = true;
   await Promise.all(sellers);
-  expect(sentence).not.toBeNull();
-  return sentence!;
+  expect(message).not.toBeNull();
+  return message!;
 }
 
 /** After its first error ext4 is read-only: a running sync ends with EIO, and everything later with EROFS. */
@@ -165,19 +165,19 @@ describe('a disk that fails (S12)', TEST_TIMEOUT, () => {
       const [victim, ...others] = await cast(at, THREE, part);
       for (const kiosk of THREE) await sell(at, kiosk, 3);
 
-      const sentence = await sellIntoFailure(at, THREE, victim, failure);
-      expect(sentence).toMatch(WORDS[failure]);
+      const message = await sellIntoFailure(at, THREE, victim, failure);
+      expect(message).toMatch(WORDS[failure]);
       for (const kiosk of others) {
         await sellsAt(at, kiosk);
         await sell(at, kiosk, 10);
-        await expect.poll(async () => ((await at.ask(kiosk, { op: 'status' })) as StatusAnswer).connected).not.toContain(victim);
+        await expect.poll(async () => ((await at.ask(kiosk, { op: 'status' })) as StatusResponse).connected).not.toContain(victim);
       }
 
       const status = await at.client(victim, 'status');
       expect(status.status).toBe(0);
       expect(status.answers[0]).toMatchObject({ ok: true, role: 'faulty', leader: null, majority: false, connected: [] });
-      const { problem } = status.answers[0] as unknown as StatusAnswer;
-      expect(sentence.endsWith(problem!)).toBe(true);
+      const { problem } = status.answers[0] as unknown as StatusResponse;
+      expect(message.endsWith(problem!)).toBe(true);
       const show = await at.client(victim, 'show', '--last', '1');
       expect(show.status).toBe(0);
       expect(show.answers[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });

@@ -4,11 +4,11 @@ import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { ALPHA, COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
 import { type Effect, Engine, type Event, type Stop, TICK_MS } from '../engine';
 import { Tickets } from '../tickets';
-import { Driver, type DriverPorts } from './driver';
+import { Driver, type DriverDeps } from './driver';
 
 const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
 
@@ -56,7 +56,7 @@ async function founded() {
       snapshotCommands: 1_000,
       certificate: () => '',
       isRevoked: () => false,
-      maySellAlone: () => true,
+      maySellOffline: () => true,
       isFenced: () => false,
       application: (snapshot) => new Tickets(snapshot),
     },
@@ -68,7 +68,7 @@ async function founded() {
     checkpoint: async () => {},
     record: async () => {},
     saveSnapshot: async () => {},
-    carryOut: (effect) => {
+    execute: (effect) => {
       if (effect.type === 'applied') applied.push(effect.entry);
       if (effect.type === 'stop') stops.push(effect.why);
     },
@@ -86,7 +86,7 @@ async function founded() {
     .toBe('leader');
   const before = applied.length;
   /** The request ids in each slot since then. */
-  const slots = () => applied.slice(before).map(({ value }) => commandsOf(value).map(({ requestId }) => requestId));
+  const slots = () => applied.slice(before).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
   return { driver: made, slots, stops };
 }
 
@@ -129,7 +129,7 @@ it('a kiosk stops once a peer says that its log has commands of a newer version'
 });
 
 /** A driver whose engine returns these effects at the first tick, and none later. */
-function told(effects: readonly Effect[], ports: Partial<DriverPorts> = {}) {
+function told(effects: readonly Effect[], deps: Partial<DriverDeps> = {}) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const events: Event['type'][] = [];
   const engine = {
@@ -147,12 +147,12 @@ function told(effects: readonly Effect[], ports: Partial<DriverPorts> = {}) {
     checkpoint: nothing,
     record: async () => {},
     saveSnapshot: nothing,
-    carryOut: () => {},
+    execute: () => {},
     onPace: () => {},
     onSettled: () => {},
     onFault: ({ message }) => faults.push(message),
     onFatal: ({ message }) => faults.push(message),
-    ...ports,
+    ...deps,
   });
   driver = made;
   vi.advanceTimersByTime(TICK_MS);
@@ -163,12 +163,12 @@ describe('a driver', () => {
   const full = () => Promise.reject(new Error('disk full'));
   const snapshot = { slot: 1, hash: '', parts: [] };
 
-  it.each<[string, Effect, Partial<DriverPorts>]>([
+  it.each<[string, Effect, Partial<DriverDeps>]>([
     ['an append', { type: 'append', records: [], checkpoint: false }, { append: full }],
     ['a checkpoint', { type: 'append', records: [], checkpoint: true }, { checkpoint: full }],
     ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: full }],
-  ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, ports) => {
-    const { events, faults } = told([effect], ports);
+  ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, deps) => {
+    const { events, faults } = told([effect], deps);
     await turn();
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(faults).toEqual(['disk full']);

@@ -5,7 +5,7 @@ import type { Command } from '../../shared/log/values';
 import { type Effect, type Engine, type Event, TICK_MS } from '../engine';
 import { CROWD, CROWD_MAX } from './timing';
 
-export interface DriverPorts {
+export interface DriverDeps {
   /** Milliseconds of a monotonic clock. */
   readonly now: () => number;
   /** Resolves when the records are durable. After a rejection this kiosk never votes again. */
@@ -17,7 +17,7 @@ export interface DriverPorts {
   /** Resolves when the snapshot is durable, and the history up to it. */
   readonly saveSnapshot: (snapshot: Snapshot) => Promise<void>;
   /** Carries out all effects except disk writes. */
-  readonly carryOut: (effect: Exclude<Effect, { type: 'append' | 'record' | 'save' }>) => void;
+  readonly execute: (effect: Exclude<Effect, { type: 'append' | 'record' | 'save' }>) => void;
   /** The site became quiet, or is in use again. */
   readonly onPace: () => void;
   /** Called when all effects of an event have been carried out. */
@@ -41,7 +41,7 @@ export class Driver {
 
   constructor(
     private readonly engine: Engine,
-    private readonly ports: DriverPorts,
+    private readonly deps: DriverDeps,
   ) {
     this.tickMs = engine.tickMs;
     this.clock = this.startClock();
@@ -100,10 +100,10 @@ export class Driver {
     this.busy = true;
     try {
       for (let turn = this.queue.shift(); turn !== undefined && !this.ended; turn = this.queue.shift())
-        for (const effect of this.engine.step(this.ports.now(), ...turn)) this.carryOut(effect);
+        for (const effect of this.engine.step(this.deps.now(), ...turn)) this.execute(effect);
     } catch (error) {
       this.end();
-      this.ports.onFatal(error as Error);
+      this.deps.onFatal(error as Error);
       return;
     } finally {
       this.busy = false;
@@ -112,26 +112,26 @@ export class Driver {
       this.tickMs = this.engine.tickMs;
       clearInterval(this.clock);
       this.clock = this.startClock();
-      this.ports.onPace();
+      this.deps.onPace();
     }
-    this.ports.onSettled();
+    this.deps.onSettled();
   }
 
-  private carryOut(effect: Effect): void {
+  private execute(effect: Effect): void {
     switch (effect.type) {
       case 'append':
-        void this.write(() => (effect.checkpoint ? this.ports.checkpoint(effect.records) : this.ports.append(effect.records)), 'appended');
+        void this.write(() => (effect.checkpoint ? this.deps.checkpoint(effect.records) : this.deps.append(effect.records)), 'appended');
         return;
       case 'record':
-        void this.write(() => this.ports.record(effect.records), 'recorded');
+        void this.write(() => this.deps.record(effect.records), 'recorded');
         return;
       case 'save':
-        void this.write(() => this.ports.saveSnapshot(effect.snapshot), 'saved');
+        void this.write(() => this.deps.saveSnapshot(effect.snapshot), 'saved');
         return;
       case 'stop':
         this.end();
     }
-    this.ports.carryOut(effect);
+    this.deps.execute(effect);
   }
 
   private async write(work: () => Promise<void>, then: 'appended' | 'recorded' | 'saved'): Promise<void> {
@@ -140,7 +140,7 @@ export class Driver {
     } catch (error) {
       if (this.ended) return;
       this.end();
-      this.ports.onFault(error as Error);
+      this.deps.onFault(error as Error);
       return;
     }
     this.input({ type: then });

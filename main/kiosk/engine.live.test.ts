@@ -2,11 +2,11 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Request } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import type { JournalRecord } from '../../shared/log/journal';
-import { witnessFolder } from '../site/folders';
+import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
 import { Processes } from './testing/processes';
 import { SNAPSHOT_COMMANDS } from './timing';
@@ -32,19 +32,19 @@ async function open(kiosks: readonly number[] = [1, 2, 3]): Promise<void> {
     await expect.poll(() => status(kiosk), POLL).toMatchObject({ majority: true, applied: (await status(1)).applied });
 }
 
-function buy(kiosk: number, n = 1, id?: string, timeoutMs = 5_000): Promise<Answer> {
+function buy(kiosk: number, n = 1, id?: string, timeoutMs = 5_000): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n }], timeoutMs, ...(id === undefined ? {} : { id }) });
 }
 
-async function status(kiosk: number): Promise<StatusAnswer> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+async function status(kiosk: number): Promise<StatusResponse> {
+  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
-async function show(kiosk: number, request: Partial<Extract<Request, { op: 'show' }>> = {}): Promise<ShowAnswer> {
-  return (await site.ask(kiosk, { op: 'show', ...request })) as ShowAnswer;
+async function show(kiosk: number, request: Partial<Extract<Request, { op: 'show' }>> = {}): Promise<ShowResponse> {
+  return (await site.ask(kiosk, { op: 'show', ...request })) as ShowResponse;
 }
 
-function change(at: number, kind: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Answer> {
+function change(at: number, kind: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
   return site.ask(at, { op: 'change', change: kind, kiosk });
 }
 
@@ -64,7 +64,7 @@ async function leaderAndOthers(): Promise<[number, number, number]> {
 describe('a sale', () => {
   it('S22: cancel and void return its tickets to the pool once', { timeout: 60_000 }, async () => {
     await open();
-    const sale = (await buy(2, 3, 'three')) as Extract<Answer, { op: 'buy'; ok: true }>;
+    const sale = (await buy(2, 3, 'three')) as Extract<Response, { op: 'buy'; ok: true }>;
     const cancel = await site.client(3, ['cancel', 'three', '--id', 'x1']);
     expect(cancel.status).toBe(0);
     expect(cancel.answers[0]).toEqual({
@@ -96,7 +96,7 @@ describe('a sale', () => {
 
   it('S23: can only be voided once a ticket was claimed for printing, and a second claim is a copy', { timeout: 60_000 }, async () => {
     await open();
-    const sale = (await buy(1, 2, 'sold')) as Extract<Answer, { op: 'buy'; ok: true }>;
+    const sale = (await buy(1, 2, 'sold')) as Extract<Response, { op: 'buy'; ok: true }>;
     const tickets = sale.tickets.map((number) => ({ event: 'match', number }));
     expect(await site.ask(1, { op: 'print', sale: sale.sale, tickets })).toMatchObject({ ok: true, copies: [0, 0] });
     await site.end(1);
@@ -142,10 +142,10 @@ describe('a repeated request', () => {
       await expect.poll(() => site.ask(one, { op: 'cancel', target: id, id: `given-up-${round}` }), POLL).toMatchObject({ ok: true });
       const again = connection.execute({ op: 'buy', items: [{ n: 2 }], id });
       site.signal(behind, 'SIGCONT');
-      const answer = await again;
+      const response = await again;
       connection.close();
-      expect(answer).toMatchObject({ ok: false });
-      if (!answer.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(answer.reason);
+      expect(response).toMatchObject({ ok: false });
+      if (!response.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(response.reason);
     }
     await Promise.all([leader, one].map((kiosk) => site.end(kiosk)));
     const kept = await buy(behind, 1, 'first');
@@ -168,10 +168,10 @@ describe('a repeated request', () => {
       for (let other = 0; other < BETWEEN; other += 1) expect(await buy(one, 1)).toMatchObject({ ok: true });
       expect(await site.ask(one, { op: 'cancel', target: id })).toMatchObject({ ok: true });
       await site.start(behind);
-      let answer = await buy(behind, 2, id);
+      let response = await buy(behind, 2, id);
       // On a busy machine the links may take longer than the request waits.
-      while (!answer.ok && answer.reason === 'no_majority') answer = await buy(behind, 2, id);
-      expect(answer).toMatchObject({ ok: false, reason: 'cancelled' });
+      while (!response.ok && response.reason === 'no_majority') response = await buy(behind, 2, id);
+      expect(response).toMatchObject({ ok: false, reason: 'cancelled' });
     }
   });
 });
@@ -184,8 +184,8 @@ describe('a kiosk that is far behind', () => {
     const connection = await site.connect(one);
     const sales = Array.from({ length: LANES }, async (_, lane) => {
       for (let index = 0; index < SNAPSHOT_COMMANDS / LANES; index += 1) {
-        const answer = await connection.execute({ op: 'buy', items: [{ n: 1 }], id: `b-${lane}-${index}` });
-        if (!answer.ok) throw new Error(answer.message);
+        const response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id: `b-${lane}-${index}` });
+        if (!response.ok) throw new Error(response.message);
       }
     });
     await Promise.all(sales);
@@ -270,7 +270,7 @@ describe('lost data', () => {
     await site.end(lost);
     await writeFile(file, early);
     // With one of these it would notice the loss itself, or still know its votes.
-    await rm(path.join(witnessFolder(), incarnation));
+    await rm(path.join(highWaterMarkFolder(), incarnation));
     await rm(path.join(site.data(lost), 'archive'), { recursive: true });
     await site.start(lost);
     await expect
@@ -336,13 +336,13 @@ describe('members and leaders', () => {
     await expect.poll(() => buy(one, 5, 'meanwhile'), POLL).toMatchObject({ ok: true });
     await new Promise((resolve) => setTimeout(resolve, 10_000));
     // When it wakes up, both requests are in its sockets before any message of the others.
-    const read = connection.execute({ op: 'show', last: 1 }) as Promise<ShowAnswer>;
+    const read = connection.execute({ op: 'show', last: 1 }) as Promise<ShowResponse>;
     const sale = connection.execute({ op: 'buy', items: [{ n: 1 }], id: 'on-waking', timeoutMs: 5_000 });
     site.signal(leader, 'SIGCONT');
     const state = await read;
     expect(state.confirmed ? state.state.events[0]!.sold : 6).toBeGreaterThanOrEqual(6);
-    const answer = await sale;
-    if (answer.ok) expect(answer).toMatchObject({ tickets: [7] });
+    const response = await sale;
+    if (response.ok) expect(response).toMatchObject({ tickets: [7] });
     connection.close();
     await expect.poll(() => buy(leader, 1, 'on-waking'), POLL).toMatchObject({ ok: true, tickets: [7] });
   });

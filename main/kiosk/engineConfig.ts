@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import { type KioskSpec, localityOf } from '../../shared/domain/site';
+import { type KioskSpec, pickLocality } from '../../shared/domain/site';
 import type { EngineConfig } from '../engine';
-import { serialOf } from '../site/load';
+import { readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import type { Store } from '../storage';
 import { Tickets } from '../tickets';
@@ -17,7 +17,7 @@ export function engineConfig(
   files: SiteFiles,
   self: KioskSpec,
   { incarnation, rejoins }: Store,
-  maySellAlone: () => boolean,
+  maySellOffline: () => boolean,
   isFenced: () => boolean,
 ): EngineConfig {
   const { site } = files;
@@ -27,16 +27,16 @@ export function engineConfig(
     uid: site.uid,
     founders: site.members,
     events: site.events,
-    locality: localityOf(site),
+    locality: pickLocality(site),
     firstRound: randomInt(FIRST_ROUND_MAX) * ROUNDS_PER_PROCESS,
     mayFound: !rejoins,
     random: Math.random,
     clock: Date.now,
     supports: COMMANDS_VERSION,
     foundingVersion: COMMANDS_VERSION,
-    certificate: () => serialOf(files.credentials.bundle.cert),
+    certificate: () => readSerial(files.credentials.bundle.cert),
     isRevoked: (serial) => files.isRevoked(serial),
-    maySellAlone,
+    maySellOffline,
     isFenced,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,

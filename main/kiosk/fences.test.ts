@@ -2,12 +2,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { readFences, writeFences } from '../storage';
 import { Fences } from './fences';
 import { FENCE_MS } from './timing';
 
-const reason = said('own_certificate_revoked', 3);
+const reason = localized('own_certificate_revoked', 3);
 let folder: string;
 
 beforeEach(async () => {

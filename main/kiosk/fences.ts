@@ -1,5 +1,5 @@
 import type { Slot } from '../../shared/ballot';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Fence, FenceKind, FencesByKind } from '../storage';
 import { FENCE_MS } from './timing';
 
@@ -45,12 +45,12 @@ export class Fences {
   }
 
   /** The reason for a fence other than a removal; null if none applies. */
-  get reason(): Said | null {
+  get reason(): LocalizedMessage | null {
     return Object.values(this.durable).find((fence) => fence.reason !== undefined && this.applies(fence))?.reason ?? null;
   }
 
   /** The reason for this kind of fence; null unless it is durable and was not lifted. */
-  reasonFor(kind: FenceKind): Said | null {
+  reasonFor(kind: FenceKind): LocalizedMessage | null {
     const fence = this.durable[kind];
     return fence?.liftedAt === undefined ? (fence?.reason ?? null) : null;
   }
@@ -61,7 +61,7 @@ export class Fences {
   }
 
   /** Raises a fence. Call it whenever the cause is seen; a repeat writes nothing. */
-  raise(kind: FenceKind, fence: { reason: Said } | { removedFrom: Slot }): void {
+  raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
     if (this.wasAddedAgain(fence)) return;
     this.raisedAt.set(kind, performance.now());
     const old = this.current[kind];

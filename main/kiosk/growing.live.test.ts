@@ -3,9 +3,9 @@ import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { freePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import { Processes } from './testing/processes';
 
 /** Members change and move while a site of real kiosks sells. */
@@ -18,15 +18,15 @@ afterEach(async () => {
   site = null;
 });
 
-function ask(kiosk: number, request: Request): Promise<Answer> {
+function ask(kiosk: number, request: Request): Promise<Response> {
   return site!.ask(kiosk, request);
 }
 
-async function status(kiosk: number): Promise<StatusAnswer> {
-  return (await ask(kiosk, { op: 'status' })) as StatusAnswer;
+async function status(kiosk: number): Promise<StatusResponse> {
+  return (await ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
-function buy(kiosk: number, id: string): Promise<Answer> {
+function buy(kiosk: number, id: string): Promise<Response> {
   return ask(kiosk, { op: 'buy', items: [{ n: 1 }], id });
 }
 
@@ -37,9 +37,9 @@ async function sellOn(kiosk: number, isOver: () => boolean, sold: Map<string, re
     const id = `k${kiosk}-${number}`;
     await expect
       .poll(async () => {
-        const answer = await connection.execute({ op: 'buy', items: [{ n: 1 }], id });
-        if (answer.ok && answer.op === 'buy') sold.set(id, answer.tickets);
-        return answer;
+        const response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id });
+        if (response.ok && response.op === 'buy') sold.set(id, response.tickets);
+        return response;
       }, POLL)
       .toMatchObject({ ok: true });
     // A removed kiosk can't sell, and its last request has an outcome.
@@ -77,7 +77,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
   await expect.poll(() => buy(4, 'last'), POLL).toMatchObject({ ok: true });
   await site.start(5);
   await expect.poll(async () => (await status(5)).applied, POLL).toBe((await status(4)).applied);
-  const shows = await Promise.all([3, 4, 5].map((kiosk) => ask(kiosk, { op: 'show', from: 1 }) as Promise<ShowAnswer>));
+  const shows = await Promise.all([3, 4, 5].map((kiosk) => ask(kiosk, { op: 'show', from: 1 }) as Promise<ShowResponse>));
   expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
   for (const { state, log, firstSlot } of shows) {
     expect(state.members).toEqual([3, 4, 5]);

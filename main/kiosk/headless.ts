@@ -12,7 +12,7 @@ async function main(): Promise<void> {
   const onFolder = (folder: string) => keepLog(new LogFile(folder));
   const started = args.ok ? await startKiosk({ ...args.value, log, onFolder, onStopping: limitShutdown }) : args;
   if (!started.ok) {
-    process.stderr.write(`${started.sentence}\n`);
+    process.stderr.write(`${started.message}\n`);
     endLog();
     process.exit(1);
   }

@@ -2,8 +2,8 @@ import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskService, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { ReserveView } from '../../shared/domain/reserves';
-import { type KioskSpec, type Locality, localityOf } from '../../shared/domain/site';
-import { englishOf, type Said, said, saidOf, told } from '../../shared/i18n/messages';
+import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
+import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { HeldBack } from '../../shared/log/values';
 import { TimeoutError, withTimeout } from '../../shared/timeout';
 import { APP_VERSION } from '../../shared/version';
@@ -20,8 +20,8 @@ import type { PrintPort } from '../requests/handlers/reprint';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
-import { dataFolder, witnessFolder } from '../site/folders';
-import { type Loaded, refused } from '../site/load';
+import { dataFolder, highWaterMarkFolder } from '../site/folders';
+import { type Result, refused } from '../site/load';
 import { type Files, readSiteFiles, SiteFiles } from '../site/siteFiles';
 import { clockWarning } from '../status/clockWarning';
 import { localityWarning } from '../status/locality';
@@ -29,21 +29,21 @@ import { Meter } from '../status/meter';
 import { type Metrics, startMetrics } from '../status/metrics';
 import type { MetricsAddress } from '../status/metricsAddress';
 import { lostReserveWarning, reserveAlarms, reserveViews } from '../status/reserveViews';
-import { viewOf } from '../status/view';
+import { buildView } from '../status/view';
 import { ViewFeed } from '../status/viewFeed';
 import { type FencesByKind, readFences, type Store, writeFences } from '../storage';
 import { findStalledWrite } from '../storage/files';
-import { Driver, type DriverPorts } from './driver';
+import { Driver, type DriverDeps } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { Fences } from './fences';
 import { openStore } from './openStore';
-import { SalesGuard } from './splitBrainGuard';
+import { SplitBrainGuard } from './splitBrainGuard';
 import {
   EXIT_MS,
   HAND_OVER_MS,
-  QUIET_REVIEW_MS,
-  REVIEW_MS,
+  HOUSEKEEPING_MS,
+  QUIET_HOUSEKEEPING_MS,
   STARTING_MS,
   STOP_MS,
   STOP_PRINTING_MS,
@@ -82,7 +82,7 @@ export interface RunningKiosk {
   readonly dataFolder: string;
   readonly site: Locality & { readonly uid: string };
   /** The text of a ticket's QR code. @throws Error in words if this kiosk has no key */
-  codeOf(ticket: { readonly event: string; readonly number: number; readonly sale: string }): string;
+  encodeTicket(ticket: { readonly event: string; readonly number: number; readonly sale: string }): string;
   /** Resolves with the exit status when the kiosk has stopped, or must end at once (70). */
   readonly stopped: Promise<number>;
   /** Connects the print queue of the window. */
@@ -99,7 +99,7 @@ export interface RunningKiosk {
   stop(): Promise<void>;
 }
 
-export type Started = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Loaded<never>, { ok: false }>;
+export type Started = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
 
 /** Starts one kiosk. If that fails, the result has one sentence for the operator. */
 export async function startKiosk(options: KioskOptions): Promise<Started> {
@@ -107,11 +107,11 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
   const files = await readSiteFiles(sitePath, id);
   if (!files.ok) return files;
   const { site, ticketKey } = files.value;
-  if (!ticketKey.ok) log(`no tickets can be printed here: ${ticketKey.sentence}`);
+  if (!ticketKey.ok) log(`no tickets can be printed here: ${ticketKey.message}`);
   const folder = options.dataPath ?? dataFolder(site.site, id);
   let store: Store | null = null;
   try {
-    store = await openStore({ folder, witnesses: witnessFolder(), kiosk: id, uid: site.uid, rejoin }, log);
+    store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, rejoin }, log);
     await options.onFolder(folder);
     for (const note of store.notes) log(note);
     const kiosk = new Kiosk(options, files.value, folder, store, await readFences(folder));
@@ -123,7 +123,7 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
     return { ok: true, kiosk };
   } catch (error) {
     await store?.close();
-    return refused(saidOf(error));
+    return refused(describeError(error));
   }
 }
 
@@ -140,16 +140,16 @@ class Kiosk implements RunningKiosk {
   private readonly engine: Engine;
   private readonly driver: Driver;
   private readonly fences: Fences;
-  private readonly salesGuard: SalesGuard;
+  private readonly splitBrainGuard: SplitBrainGuard;
   private readonly links: Links;
   private readonly historyExchange: HistoryExchange;
   private readonly requests: Requests;
   private endpoint: Endpoint | null = null;
   private metrics: Metrics | null = null;
-  private reviewer: NodeJS.Timeout | null = null;
+  private ticker: NodeJS.Timeout | null = null;
   private upkeeper: NodeJS.Timeout | null = null;
   /** Why the kiosk has failed. It stays up to say so. */
-  private failure: Said | null = null;
+  private failure: LocalizedMessage | null = null;
   /** The warnings that are in the log file. */
   private warned: readonly string[] = [];
   private unfinished: (limitMs: number) => Promise<void> = () => Promise.resolve();
@@ -187,8 +187,8 @@ class Kiosk implements RunningKiosk {
     const { slot = 0, hash = '' } = persisted.snapshot ?? {};
     this.history = new History(store.archive, { slot, hash }, onFault);
     const isFenced = () => this.fences.isFenced;
-    const maySellAlone = () => this.problem === null && !isFenced() && !this.files.credentials.early;
-    this.engine = new Engine(engineConfig(this.files, self, store, maySellAlone, isFenced), persisted);
+    const maySellOffline = () => this.problem === null && !isFenced() && !this.files.credentials.early;
+    this.engine = new Engine(engineConfig(this.files, self, store, maySellOffline, isFenced), persisted);
     this.driver = new Driver(this.engine, {
       now,
       append: (records) => store.append(records),
@@ -198,8 +198,8 @@ class Kiosk implements RunningKiosk {
         await this.history.flush();
         await store.saveSnapshot(taken);
       },
-      carryOut: (effect) => this.carryOut(effect),
-      onPace: () => this.startReviews(),
+      execute: (effect) => this.execute(effect),
+      onPace: () => this.startTicks(),
       onSettled: () => this.settled(),
       onFault,
       onFatal: (error) => this.fatal(error),
@@ -211,12 +211,12 @@ class Kiosk implements RunningKiosk {
       isMember: () => engine.tickets.isMember(store.incarnation),
       write: (changed) => writeFences(dataFolder, changed),
       onSaved: () => {
-        this.salesGuard.review();
+        this.splitBrainGuard.tick();
         onChange();
       },
       onFault,
     });
-    this.salesGuard = new SalesGuard(
+    this.splitBrainGuard = new SplitBrainGuard(
       {
         kiosk: self.id,
         dataFolder,
@@ -234,7 +234,7 @@ class Kiosk implements RunningKiosk {
       incarnation: store.incarnation,
       files: this.files,
       engine,
-      salesGuard: this.salesGuard,
+      splitBrainGuard: this.splitBrainGuard,
       fences: this.fences,
       input,
       takes: (from, message) => this.historyExchange.onMessage(from, message),
@@ -245,7 +245,7 @@ class Kiosk implements RunningKiosk {
       now,
       send: (to, message) => this.links.send(to, message),
       source: () => this.replica.peers.find(({ firstSlot, applied }) => firstSlot === 1 && applied > 0)?.kiosk ?? null,
-      answerMs: (kiosk) => engine.answerMs(kiosk),
+      responseMs: (kiosk) => engine.responseMs(kiosk),
       onFirstSlot: (firstSlot) => input({ type: 'history', firstSlot }),
       onFault,
       log,
@@ -294,7 +294,7 @@ class Kiosk implements RunningKiosk {
     return { uid: this.files.site.uid, ...this.locality };
   }
 
-  codeOf(ticket: Parameters<RunningKiosk['codeOf']>[0]): string {
+  encodeTicket(ticket: Parameters<RunningKiosk['encodeTicket']>[0]): string {
     return writeCode(ticket, this.files.ticketKey, this.engine);
   }
 
@@ -311,7 +311,7 @@ class Kiosk implements RunningKiosk {
   }
 
   slept(): void {
-    this.salesGuard.interrupted();
+    this.splitBrainGuard.interrupted();
     this.driver.input({ type: 'slept' });
   }
 
@@ -320,7 +320,7 @@ class Kiosk implements RunningKiosk {
   }
 
   async open(): Promise<void> {
-    await this.salesGuard.open();
+    await this.splitBrainGuard.open();
     void this.upkeep();
     this.startingUntil = performance.now() + STARTING_MS;
     try {
@@ -334,7 +334,7 @@ class Kiosk implements RunningKiosk {
     const { metrics, log } = this.options;
     const page = () => this.meter.text(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, page, log);
-    this.startReviews();
+    this.startTicks();
     this.upkeeper = setInterval(() => void this.upkeep(), UPKEEP_MS);
   }
 
@@ -361,7 +361,7 @@ class Kiosk implements RunningKiosk {
     while (this.failure === null && this.replica.role === 'leader' && this.replica.members.length > 1 && performance.now() < deadline) {
       await new Promise((resolve) => setTimeout(resolve, EXIT_MS));
     }
-    if (this.reviewer !== null) clearInterval(this.reviewer);
+    if (this.ticker !== null) clearInterval(this.ticker);
     if (this.upkeeper !== null) clearInterval(this.upkeeper);
     this.requests.fail();
     this.driver.end();
@@ -373,7 +373,7 @@ class Kiosk implements RunningKiosk {
     await this.store.close();
   }
 
-  private carryOut(effect: Parameters<DriverPorts['carryOut']>[0]): void {
+  private execute(effect: Parameters<DriverDeps['execute']>[0]): void {
     switch (effect.type) {
       case 'send':
         this.links.send(effect.to, effect.message);
@@ -400,11 +400,11 @@ class Kiosk implements RunningKiosk {
   private settled(): void {
     if (this.engine.selling) {
       this.begun = true;
-      this.salesGuard.opened();
+      this.splitBrainGuard.opened();
       this.fences.lift();
     }
     // Sell again as soon as a slow write has ended, not at the next review.
-    if (this.salesGuard.obstacle?.code === 'disk_silent') this.salesGuard.review();
+    if (this.splitBrainGuard.obstacle?.code === 'disk_silent') this.splitBrainGuard.tick();
     this.requests.settled();
     const mode = this.engine.escrow.alone ? 'offline' : this.engine.selling ? 'online' : 'waiting';
     if (mode === this.mode) this.feed.changed();
@@ -412,29 +412,29 @@ class Kiosk implements RunningKiosk {
     this.mode = mode;
   }
 
-  private startReviews(): void {
-    if (this.reviewer !== null) clearInterval(this.reviewer);
-    if (this.leaving === null) this.reviewer = setInterval(() => this.review(), this.driver.quiet ? QUIET_REVIEW_MS : REVIEW_MS);
+  private startTicks(): void {
+    if (this.ticker !== null) clearInterval(this.ticker);
+    if (this.leaving === null) this.ticker = setInterval(() => this.tick(), this.driver.quiet ? QUIET_HOUSEKEEPING_MS : HOUSEKEEPING_MS);
   }
 
-  private review(): void {
+  private tick(): void {
     this.logWarnings();
-    this.salesGuard.review();
-    this.requests.review();
-    if (this.failure === null) this.historyExchange.review();
+    this.splitBrainGuard.tick();
+    this.requests.tick();
+    if (this.failure === null) this.historyExchange.tick();
     this.feed.changed();
   }
 
   private async upkeep(): Promise<void> {
     if (this.failure !== null) return;
-    await this.files.review();
-    this.links.review();
+    await this.files.tick();
+    this.links.tick();
   }
 
   /** From now on this kiosk alone decides. All links are renewed under the new generation. */
   private recover(heldBack: HeldBack | undefined): void {
-    this.salesGuard.interrupted();
-    this.driver.input({ type: 'recover', at: this.salesGuard.recoveryAt, ...(heldBack === undefined ? {} : { heldBack }) });
+    this.splitBrainGuard.interrupted();
+    this.driver.input({ type: 'recover', at: this.splitBrainGuard.recoveryAt, ...(heldBack === undefined ? {} : { heldBack }) });
     this.options.log(`RECOVERY: generation ${this.replica.generation} of the site begins at kiosk ${this.self.id}`);
     this.links.relink();
   }
@@ -449,23 +449,23 @@ class Kiosk implements RunningKiosk {
         void this.store.retire(stop.why).finally(() => this.fatal(new Error(stop.why)));
         return;
       case 'too_old':
-        this.fault(told('too_old', stop.version));
+        this.fault(appError('too_old', stop.version));
         return;
     }
   }
 
   /** The disk has lost votes of this kiosk. It must not vote again, even after a restart. */
-  private async forgot(why: Said): Promise<void> {
+  private async forgot(why: LocalizedMessage): Promise<void> {
     // The engine has stopped already. Mark the data first: the message tells the operator to restart the kiosk.
-    await this.store.retire(englishOf(why)).catch((error: Error) => this.fault(error));
-    this.fault(told('start_again', why, this.self.id));
+    await this.store.retire(toEnglish(why)).catch((error: Error) => this.fault(error));
+    this.fault(appError('start_again', why, this.self.id));
   }
 
   /** The kiosk has failed. It stays up to say so, and sends nothing to other kiosks until it is restarted. */
   private fault(error: Error): void {
     if (this.failure !== null) return;
     this.driver.end();
-    this.failure = saidOf(error);
+    this.failure = describeError(error);
     this.options.log(`kiosk ${this.self.id} has stopped voting: ${error.message}`);
     this.requests.fail();
     void this.links.close();
@@ -482,24 +482,24 @@ class Kiosk implements RunningKiosk {
   }
 
   /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
-  private get problem(): Said | null {
-    return this.failure ?? this.salesGuard.obstacle;
+  private get problem(): LocalizedMessage | null {
+    return this.failure ?? this.splitBrainGuard.obstacle;
   }
 
   /** As the log says, or the site file until this kiosk has the log. */
   private get locality(): Locality {
-    return this.engine.tickets.locality ?? localityOf(this.files.site);
+    return this.engine.tickets.locality ?? pickLocality(this.files.site);
   }
 
   private get reserves(): readonly ReserveView[] {
     return reserveViews(this.engine.tickets, [{ kiosk: this.self.id, incarnation: this.store.incarnation }, ...this.replica.peers]);
   }
 
-  private get warnings(): readonly Said[] {
+  private get warnings(): readonly LocalizedMessage[] {
     const clock = clockWarning(this.replica.clockOffMs);
     const locality = localityWarning(this.files.site, this.engine.tickets.locality);
     const file = findStalledWrite(WRITE_STALLED_MS);
-    const stalled = file === null ? null : said('write_stalled', file);
+    const stalled = file === null ? null : localized('write_stalled', file);
     const lost = lostReserveWarning(this.engine.escrow.lostReserve);
     return [...reserveAlarms(this.engine.tickets, this.reserves), lost, stalled, this.actions.warning, clock, locality].filter(
       (warning) => warning !== null,
@@ -507,14 +507,14 @@ class Kiosk implements RunningKiosk {
   }
 
   private logWarnings(): void {
-    const warnings = this.warnings.map(englishOf);
+    const warnings = this.warnings.map(toEnglish);
     for (const warning of warnings) if (!this.warned.includes(warning)) this.options.log(`warning: ${warning}`);
     this.warned = warnings;
   }
 
   private view(): Omit<KioskView, 'version'> {
     const { files, links, self } = this;
-    return viewOf({
+    return buildView({
       replica: this.replica,
       // Only until the first sale is possible: after that, a lost connection is shown as one.
       starting: !this.begun && performance.now() < this.startingUntil,
@@ -525,12 +525,12 @@ class Kiosk implements RunningKiosk {
       addresses: links.addresses,
       printers: links.printers,
       awayMs: (kiosk) => links.awayMs(kiosk),
-      saidRemovedFrom: this.fences.removedFrom,
-      hindrance: links.hindrance,
+      reportedRemovedFrom: this.fences.removedFrom,
+      linkError: links.linkError,
       certificate: files.credentials.view,
       early: files.credentials.early,
       problem: this.problem,
-      desk: this.session.view(),
+      session: this.session.view(),
       warnings: this.warnings,
       reserves: this.reserves,
       reserve: this.engine.escrow.view(),

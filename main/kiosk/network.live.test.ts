@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
@@ -45,7 +45,7 @@ function sells(kiosk: number, id: string, ticket: number): Promise<void> {
 }
 
 async function notSelling(kiosk: number): Promise<string | null> {
-  return ((await site.ask(kiosk, { op: 'status' })) as StatusAnswer).notSelling;
+  return ((await site.ask(kiosk, { op: 'status' })) as StatusResponse).notSelling;
 }
 
 const place = (host: (kiosk: number) => string) =>
@@ -100,7 +100,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   // The router assigns new addresses while the kiosks run, and no file says so.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
   await machines.number('10.77.2');
-  await expect.poll(async () => ((await site.ask(1, { op: 'status' })) as StatusAnswer).majority, POLL).toBe(false);
+  await expect.poll(async () => ((await site.ask(1, { op: 'status' })) as StatusResponse).majority, POLL).toBe(false);
   await sells(3, 'found', 5);
 });
 
@@ -152,7 +152,7 @@ it('a machine with the files of another kiosk does not take its links', { timeou
     const right = at.kiosk(2);
     const data = `${at.data(2)}-wrong`;
     const wrong = at.launch(2, { more: ['--data', data] });
-    const before = (await at.ask(2, { op: 'status' })) as StatusAnswer;
+    const before = (await at.ask(2, { op: 'status' })) as StatusResponse;
     expect(await wrong.said(/it refused: kiosk 2 runs twice/)).not.toBeNull();
     const connection = await Connection.open(await findEndpoint(data));
     await expect

@@ -1,5 +1,5 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
-import { type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { LogStatus } from '../../shared/log/messages';
 import { HELD_BACK_MS, JUST_OPENED_MS } from './timing';
 
@@ -50,21 +50,21 @@ export class OtherLogs {
   }
 
   /** Why this kiosk has to hold back; null if it may sell. */
-  holdsBack(own: OwnLog): Said | null {
+  holdsBack(own: OwnLog): LocalizedMessage | null {
     const stillAlive = own.recoveries.map((): KioskId[] => []);
-    let reason: Said | null = null;
+    let reason: LocalizedMessage | null = null;
     for (const { kiosk, other, fork, mine, theirs } of this.others(own)) {
       if (mine !== undefined && theirs !== undefined) {
-        if (theirs.at < mine.at) reason = said('recovered_twice', kiosk, own.kiosk);
+        if (theirs.at < mine.at) reason = localized('recovered_twice', kiosk, own.kiosk);
       } else if (mine !== undefined) {
         if (mine.before.includes(kiosk) && usedSince(other, mine.at, other.heardAt)) stillAlive[fork]!.push(kiosk);
       } else if (theirs !== undefined && !usedSince(own, theirs.at, this.now())) {
-        reason = said('older_generation', kiosk, other.recoveries.length + 1, own.kiosk);
+        reason = localized('older_generation', kiosk, other.recoveries.length + 1, own.kiosk);
       }
     }
     const needless = own.recoveries.findIndex(({ before }, index) => 2 * stillAlive[index]!.length > before.length);
     if (needless === -1) return reason;
-    return said(
+    return localized(
       'recovery_was_needless',
       stillAlive[needless]!.sort((a, b) => a - b),
       own.kiosk,
@@ -72,9 +72,9 @@ export class OtherLogs {
   }
 
   /** For a kiosk without a majority: where the site continues without it, and what to do; null if it doesn't. */
-  successor(own: OwnLog): Said | null {
+  successor(own: OwnLog): LocalizedMessage | null {
     const found = this.others(own).find(({ mine, theirs }) => mine === undefined && theirs !== undefined);
-    return found === undefined ? null : said('older_generation', found.kiosk, found.other.recoveries.length + 1, own.kiosk);
+    return found === undefined ? null : localized('older_generation', found.kiosk, found.other.recoveries.length + 1, own.kiosk);
   }
 
   /** The kiosks with another log, each with the first recovery that differs. */

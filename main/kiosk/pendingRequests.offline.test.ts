@@ -1,26 +1,26 @@
 import { expect, it, vi } from 'vitest';
 import { buy } from '../tickets/fixtures';
 import { Office } from '../tickets/testing/office';
-import { OpenRequests } from './pendingRequests';
+import { PendingRequests } from './pendingRequests';
 
 const BUY = buy('a', '1 match');
 
 /** Request `a` is in flight. The ledger sells it ticket 1, and the log ticket 11. */
-function inFlight(soldAlone: boolean) {
+function inFlight(soldOffline: boolean) {
   const office = new Office();
-  office.sellAlone('a', '1 match');
+  office.sellOffline('a', '1 match');
   const propose = vi.fn();
-  const requests = new OpenRequests({
+  const requests = new PendingRequests({
     now: () => 0,
     propose,
     withdraw: vi.fn(),
     known: () => null,
     selling: () => false,
     alone: () => true,
-    soldAlone: () => soldAlone,
+    soldOffline: () => soldOffline,
   });
   const outcome = requests.start(BUY, 5_000);
-  requests.onDeparted('a');
+  requests.onInFlight('a');
   return { requests, outcome, propose, fromLedger: office.ledger.answer(BUY)!, fromLog: office.give(BUY)! };
 }
 

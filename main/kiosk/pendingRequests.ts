@@ -34,7 +34,7 @@ interface Awaited {
   readonly leader: KioskId | null;
 }
 
-export interface OpenRequestPorts {
+export interface PendingRequestsDeps {
   readonly now: () => number;
   readonly propose: (command: Command) => void;
   readonly withdraw: (id: RequestId) => void;
@@ -45,61 +45,61 @@ export interface OpenRequestPorts {
   /** The kiosk sells from its reserve. */
   readonly alone: () => boolean;
   /** This request was sold from the reserve. Its try through the log was given up, so that result does not count. */
-  readonly soldAlone: (id: RequestId) => boolean;
+  readonly soldOffline: (id: RequestId) => boolean;
 }
 
 /**
  * The open requests of this kiosk's clients. A buy ends with the log's answer, with `no_majority` or `faulty` if it never left
  * this kiosk, or with `timeout` if the outcome is unknown.
  */
-export class OpenRequests {
+export class PendingRequests {
   /** By request id. */
   private readonly byId = new Map<RequestId, readonly OpenRequest[]>();
   /** Requests that wait for a chosen change to be in force. */
   private readonly awaiting = new Set<OpenRequest>();
   /** Commands that have left this kiosk without an answer: their outcome is unknown. */
-  private readonly departed = new Map<RequestId, Command>();
+  private readonly inFlight = new Map<RequestId, Command>();
 
-  constructor(private readonly ports: OpenRequestPorts) {}
+  constructor(private readonly deps: PendingRequestsDeps) {}
 
   /** Adds requests from earlier runs whose outcome is unknown. */
   remember(pending: readonly Command[]): void {
-    for (const command of pending) this.departed.set(command.requestId, command);
+    for (const command of pending) this.inFlight.set(command.requestId, command);
   }
 
   /** The applied slot when an unanswered request was first made here, which retries keep; null for a new one. */
   issued(id: RequestId): Slot | null {
-    return this.departed.get(id)?.issued ?? null;
+    return this.inFlight.get(id)?.issued ?? null;
   }
 
   start(command: Command, timeoutMs: number): Promise<Outcome> {
-    const known = this.ports.known(command);
+    const known = this.deps.known(command);
     if (known !== null && !(command.op === 'change' && known.ok))
       return Promise.resolve({ kind: 'applied', result: known, slot: null, own: false });
-    const startedAt = this.ports.now();
-    const first = !this.departed.has(command.requestId) && !this.byId.has(command.requestId);
+    const startedAt = this.deps.now();
+    const first = !this.inFlight.has(command.requestId) && !this.byId.has(command.requestId);
     return new Promise((resolve) => {
       this.add({ command, first, resolve, startedAt, deadlineAt: startedAt + timeoutMs, awaits: null });
       // A cancel is in the journal from the start, so it counts as under way.
-      if (command.op === 'cancel') this.departed.set(command.requestId, command);
-      this.ports.propose(command);
+      if (command.op === 'cancel') this.inFlight.set(command.requestId, command);
+      this.deps.propose(command);
     });
   }
 
-  onDeparted(id: RequestId): void {
-    for (const { command } of this.byId.get(id) ?? []) this.departed.set(id, command);
+  onInFlight(id: RequestId): void {
+    for (const { command } of this.byId.get(id) ?? []) this.inFlight.set(id, command);
   }
 
   /** The ledger has answered a command. */
   onAnswered(command: Command, result: CommandResult): void {
-    this.departed.delete(command.requestId);
+    this.inFlight.delete(command.requestId);
     for (const request of this.byId.get(command.requestId) ?? []) {
       if (request.command === command)
         this.end(request, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result });
       else {
         // Another client used the same id, maybe for something else. The ledger answers it, too.
-        this.departed.set(command.requestId, request.command);
-        this.ports.propose(request.command);
+        this.inFlight.set(command.requestId, request.command);
+        this.deps.propose(request.command);
       }
     }
   }
@@ -128,13 +128,13 @@ export class OpenRequests {
   onApplied(command: Command, slot: Slot, configuration: boolean, current?: CommandResult): void {
     this.settle(command.requestId, command, slot, configuration, current);
     // Also answers those who wait for the cancelled request, unless the cancel was refused for its id or age.
-    if (command.op === 'cancel' && !isRefusedUnread(this.ports.known(command))) this.settle(command.target, command, slot, false);
+    if (command.op === 'cancel' && !isRefusedUnread(this.deps.known(command))) this.settle(command.target, command, slot, false);
   }
 
   /** A snapshot replaced the state. Answers the requests that it has answers for. */
   onInstalled(): void {
-    const commands = [...this.departed.values(), ...[...this.all()].map(({ command }) => command)];
-    for (const command of commands) if (this.ports.known(command) !== null) this.settle(command.requestId, null, null, false);
+    const commands = [...this.inFlight.values(), ...[...this.all()].map(({ command }) => command)];
+    for (const command of commands) if (this.deps.known(command) !== null) this.settle(command.requestId, null, null, false);
   }
 
   /**
@@ -144,15 +144,15 @@ export class OpenRequests {
    * @param current the result of `applied`, if nothing has changed it since
    */
   private settle(id: RequestId, applied: Command | null, slot: Slot | null, configuration: boolean, current?: CommandResult): void {
-    this.departed.delete(id);
+    this.inFlight.delete(id);
     for (const request of this.byId.get(id) ?? []) {
       const { command } = request;
       const isOwn = applied !== null && request.first && isSameTry(command, applied);
       // Another request may use the same id for something else: each is told what the log says of its own contents.
-      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.ports.soldAlone(id);
-      const result = isCurrent ? current : this.ports.known(command);
+      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.deps.soldOffline(id);
+      const result = isCurrent ? current : this.deps.known(command);
       if (result === null) {
-        if (this.ports.soldAlone(id)) this.departed.set(id, command);
+        if (this.deps.soldOffline(id)) this.inFlight.set(id, command);
         continue;
       }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
@@ -182,9 +182,9 @@ export class OpenRequests {
   }
 
   /** Ends requests that have waited too long. Called regularly. */
-  review(): void {
-    const now = this.ports.now();
-    const selling = this.ports.selling();
+  tick(): void {
+    const now = this.deps.now();
+    const selling = this.deps.selling();
     for (const request of this.all()) {
       const { command, startedAt, deadlineAt } = request;
       const late = now >= deadlineAt;
@@ -193,7 +193,7 @@ export class OpenRequests {
       const underWay = this.isUnderWay(command) || (selling && isAddition(command));
       if (underWay) {
         // A kiosk that sells alone has a queue to serve: its printer and its clerk must not wait for the log.
-        if (late || (cutOff && command.op !== 'buy' && command.op !== 'change' && this.ports.alone()))
+        if (late || (cutOff && command.op !== 'buy' && command.op !== 'change' && this.deps.alone()))
           this.giveUp(request, { kind: 'timeout' });
       } else if (late || cutOff) this.giveUp(request, { kind: 'no_majority' });
     }
@@ -206,7 +206,7 @@ export class OpenRequests {
 
   /** The command may still take effect, or has: it has left this kiosk, or is a chosen change that is not yet in force. */
   private isUnderWay(command: Command): boolean {
-    return this.departed.has(command.requestId) || this.ports.known(command) !== null;
+    return this.inFlight.has(command.requestId) || this.deps.known(command) !== null;
   }
 
   /** The slot at which a change was chosen; null if it was not yet. */
@@ -217,7 +217,7 @@ export class OpenRequests {
 
   /** A cancel of this request has started here, and the log has not answered it. */
   isBeingCancelled(id: RequestId): boolean {
-    for (const command of this.departed.values()) if (command.op === 'cancel' && command.target === id) return true;
+    for (const command of this.inFlight.values()) if (command.op === 'cancel' && command.target === id) return true;
     return false;
   }
 
@@ -229,7 +229,7 @@ export class OpenRequests {
     const { command } = request;
     const goesOn = isAddition(command) && outcome.kind === 'timeout';
     const others = (this.byId.get(command.requestId)?.length ?? 0) > 1;
-    if (!goesOn && !others && command.op !== 'cancel') this.ports.withdraw(command.requestId);
+    if (!goesOn && !others && command.op !== 'cancel') this.deps.withdraw(command.requestId);
     this.end(request, outcome);
   }
 

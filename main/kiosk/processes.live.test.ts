@@ -1,9 +1,9 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { BuyAnswer } from '../../shared/commands/buy';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { inPrivateNamespace, PROGRAMS, Processes } from './testing/processes';
 
@@ -23,7 +23,7 @@ async function startThree(): Promise<void> {
 }
 
 async function sold(kiosk: number): Promise<number> {
-  const [show] = (await site.client(kiosk, ['show'])).answers as unknown as [ShowAnswer];
+  const [show] = (await site.client(kiosk, ['show'])).answers as unknown as [ShowResponse];
   return show.state.events[0]!.sold;
 }
 
@@ -61,7 +61,7 @@ describe('three headless kiosks', () => {
     expect(state).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
     expect(founding).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
     expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
-    const [status] = (await site.client(3, ['status'])).answers as unknown as [StatusAnswer & { line: number }];
+    const [status] = (await site.client(3, ['status'])).answers as unknown as [StatusResponse & { line: number }];
     expect(status).toMatchObject({
       ok: true,
       line: 1,
@@ -74,7 +74,7 @@ describe('three headless kiosks', () => {
       notSelling: null,
     });
     expect(status.runtime).toBe(`node ${process.versions.node}`);
-    const show = (await site.client(3, ['show', '--last', '1'])).answers[0] as unknown as ShowAnswer;
+    const show = (await site.client(3, ['show', '--last', '1'])).answers[0] as unknown as ShowResponse;
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] } });
     expect(show.log).toHaveLength(1);
   });
@@ -91,7 +91,7 @@ describe('three headless kiosks', () => {
       [6, 'buy', false],
       [7, 'buy', false],
     ]);
-    for (const answer of byLine) if (answer.op === 'buy') expect(answer).toHaveProperty('requestId');
+    for (const response of byLine) if (response.op === 'buy') expect(response).toHaveProperty('requestId');
     expect(run.status).toBe(2);
     expect(run.stdout.split('\n').filter((line) => line !== '' && !line.startsWith('{'))).toEqual([]);
   });
@@ -107,9 +107,9 @@ describe('three headless kiosks', () => {
       await Promise.all(running);
       // A repeat at another kiosk does not sell twice.
       for (const { id } of sales) {
-        const { answers } = await site.client(others[0]!, ['buy', '1', '--id', id, '--timeout', '10000']);
-        expect(answers[0]).toMatchObject({ ok: true, requestId: id });
-        acknowledged.set(id, (answers[0] as unknown as BuyAnswer).tickets);
+        const { answers: responses } = await site.client(others[0]!, ['buy', '1', '--id', id, '--timeout', '10000']);
+        expect(responses[0]).toMatchObject({ ok: true, requestId: id });
+        acknowledged.set(id, (responses[0] as unknown as BuyResponse).tickets);
       }
       await site.start(victim);
     }
@@ -126,7 +126,7 @@ describe('three headless kiosks', () => {
 
   it('S19: keep the first payment when an unanswered sale is repeated', async () => {
     await startThree();
-    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusAnswer];
+    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusResponse];
     const clerk = [1, 2, 3].find((kiosk) => kiosk !== status.leader)!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== clerk);
     const connection = await site.connect(clerk);
@@ -161,8 +161,8 @@ describe('three headless kiosks', () => {
         percent: expect.any(Number),
       });
     // Each step is reported once, or again if the new kiosk was unreachable for a moment.
-    for (const { answers } of [absent, added]) {
-      const steps = answers.slice(0, -1).map((answer) => JSON.stringify(answer));
+    for (const { answers: responses } of [absent, added]) {
+      const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
     expect((await site.client(4, ['buy', '2'])).status).toBe(0);
@@ -176,7 +176,7 @@ describe('three headless kiosks', () => {
 
   it('hand over leadership on SIGTERM and stop, and end at once on exit', async () => {
     await startThree();
-    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusAnswer];
+    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusResponse];
     const leader = status.leader!;
     const [one = 0, two = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     expect(await site.end(leader, 'SIGTERM')).toBe(0);
@@ -194,10 +194,10 @@ describe('three headless kiosks', () => {
     await startThree();
     await Promise.all([site.end(2), site.end(3)]);
     await expect.poll(async () => (await site.client(1, ['status'])).answers[0], { timeout: 10_000 }).toMatchObject({ majority: false });
-    // The timeout is longer than the test may take. openRequests.test.ts checks the limit of one second with a simulated clock.
-    const { answers, status } = await site.client(1, ['buy', '1', '--timeout', '3600000']);
+    // The timeout is longer than the test may take. pendingRequests.test.ts checks the limit of one second with a simulated clock.
+    const { answers: responses, status } = await site.client(1, ['buy', '1', '--timeout', '3600000']);
     expect(status).toBe(1);
-    expect(answers[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('reaches 1 of 3 members') });
+    expect(responses[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('reaches 1 of 3 members') });
     expect((await site.client(1, ['show'])).answers[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
     await site.start(3);
     await expect.poll(async () => (await site.client(1, ['buy', '1', '--id', 'later'])).status, { timeout: 20_000 }).toBe(0);
@@ -246,9 +246,9 @@ describe('wrong input', () => {
     ['two', /whole number from 1 to 100, not "two"/],
     ['101', /at most 100 tickets, not 101/],
   ])('buy %s is refused with a message and exit status 2', async (n, words) => {
-    const { status, answers } = await site.client(1, ['buy', n]);
+    const { status, answers: responses } = await site.client(1, ['buy', n]);
     expect(status).toBe(2);
-    expect(answers[0]).toMatchObject({ ok: false, op: 'buy', reason: 'bad_request', message: expect.stringMatching(words) });
+    expect(responses[0]).toMatchObject({ ok: false, op: 'buy', reason: 'bad_request', message: expect.stringMatching(words) });
   });
 
   it('is explained: an event, a site file, a certificate, a second process', async () => {
@@ -341,8 +341,8 @@ describe('a power cut', () => {
       const acks = (await readFile(path.join(work, 'acks'), 'utf8'))
         .split('\n')
         .slice(0, count)
-        .map((line) => JSON.parse(line) as BuyAnswer);
-      const show = JSON.parse(await readFile(path.join(work, 'show'), 'utf8')) as ShowAnswer;
+        .map((line) => JSON.parse(line) as BuyResponse);
+      const show = JSON.parse(await readFile(path.join(work, 'show'), 'utf8')) as ShowResponse;
       const kept = new Map(show.log.flatMap(({ commands }) => commands).map((command) => [command.requestId, command.result.tickets]));
       expect(count).toBeGreaterThanOrEqual(60);
       for (const ack of acks) expect(kept.get(ack.requestId), ack.requestId).toEqual(ack.tickets);

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { CONFIRM_MS, NO_MAJORITY_MS } from './timing';
 
-export interface ReadPorts {
+export interface ReadsDeps {
   readonly now: () => number;
   readonly read: (id: string) => void;
   readonly withdraw: (id: string) => void;
@@ -22,18 +22,18 @@ export class Reads {
   private counter = 0;
   private currentAt: number;
 
-  constructor(private readonly ports: ReadPorts) {
-    this.currentAt = ports.now();
+  constructor(private readonly deps: ReadsDeps) {
+    this.currentAt = deps.now();
   }
 
   /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. */
   confirm(timeoutMs = CONFIRM_MS): Promise<boolean> {
     this.counter += 1;
     const id = `${this.name}:${this.counter}`;
-    const now = this.ports.now();
+    const now = this.deps.now();
     return new Promise((resolve) => {
       this.waiting.set(id, { resolve, deadlineAt: now + timeoutMs, hopelessAt: now + NO_MAJORITY_MS });
-      this.ports.read(id);
+      this.deps.read(id);
     });
   }
 
@@ -41,18 +41,18 @@ export class Reads {
     const waiting = this.waiting.get(id);
     if (waiting === undefined) return;
     this.waiting.delete(id);
-    this.currentAt = this.ports.now();
+    this.currentAt = this.deps.now();
     waiting.resolve(true);
   }
 
-  review(): void {
-    const now = this.ports.now();
-    const selling = this.ports.selling();
+  tick(): void {
+    const now = this.deps.now();
+    const selling = this.deps.selling();
     if (selling) this.currentAt = now;
     for (const [id, { resolve, deadlineAt, hopelessAt }] of this.waiting) {
       if (now < deadlineAt && (selling || now < hopelessAt)) continue;
       this.waiting.delete(id);
-      this.ports.withdraw(id);
+      this.deps.withdraw(id);
       resolve(false);
     }
   }
@@ -65,6 +65,6 @@ export class Reads {
 
   /** Whole seconds since this kiosk last reached a serving leader. */
   ageSeconds(): number {
-    return Math.max(0, Math.floor((this.ports.now() - this.currentAt) / 1_000));
+    return Math.max(0, Math.floor((this.deps.now() - this.currentAt) / 1_000));
   }
 }

@@ -1,10 +1,10 @@
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { BuyAnswer } from '../../shared/commands/buy';
-import type { StatusAnswer } from '../../shared/commands/status';
-import { witnessFolder } from '../site/folders';
-import { codeOf, secretOf } from './testing/codes';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { StatusResponse } from '../../shared/commands/status';
+import { highWaterMarkFolder } from '../site/folders';
+import { encodeTicket, saleSecret } from './testing/codes';
 import { level } from './testing/level';
 import { Processes } from './testing/processes';
 
@@ -13,11 +13,11 @@ import { Processes } from './testing/processes';
 const POLL = { timeout: 60_000, interval: 50 };
 
 let site: Processes;
-let sold: BuyAnswer;
+let sold: BuyResponse;
 let reserve: string;
 let codes: string[];
 
-const status = async (kiosk: number) => (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+const status = async (kiosk: number) => (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 const start = (...kiosks: number[]) => Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
 const buy = (kiosk: number, n: number, id: string) => site.ask(kiosk, { op: 'buy', items: [{ n }], id });
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
@@ -40,11 +40,11 @@ beforeEach(async () => {
   await expect.poll(async () => (await status(3)).reserves?.length, POLL).toBe(3);
   await level(site, [1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
-  sold = await site.insist<BuyAnswer>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
+  sold = await site.insist<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
   reserve = (await status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
-  const secret = await secretOf(site, 3, 'first');
+  const secret = await saleSecret(site, 3, 'first');
   codes = [];
-  for (const number of sold.tickets) codes.push(await codeOf(site, { event: 'match', number, sale: sold.sale, secret }));
+  for (const number of sold.tickets) codes.push(await encodeTicket(site, { event: 'match', number, sale: sold.sale, secret }));
 }, POLL.timeout);
 afterEach(() => site.remove());
 
@@ -80,7 +80,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
   it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
     const ledger = path.join(site.data(3), 'ledger.db');
     const noon = await readFile(ledger);
-    const forgotten = (await buy(3, 1, 'forgotten')) as BuyAnswer;
+    const forgotten = (await buy(3, 1, 'forgotten')) as BuyResponse;
     await site.end(3);
     await writeFile(ledger, noon);
     await start(3);
@@ -101,7 +101,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
   it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
     await site.end(3);
     const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));
-    await rm(path.join(witnessFolder(), `ledger-${incarnation}`));
+    await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
     await expect.poll(async () => (await status(3)).reserve?.reported?.sales, POLL).toBe(1);
     expect((await status(3)).warnings.join()).toContain(`write-off ${reserve}`);
@@ -130,7 +130,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
     await othersGoOn();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
     const { id, items } = (await status(1)).reserves![0]!;
-    const forged = await codeOf(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
+    const forged = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
     await site.program('site', ['stolen', site.siteFolder, '3']);
     await expect.poll(() => typed(1, 'status'), POLL).toContain(', stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, type TestContext } from 'vitest';
-import type { Answer } from '../../shared/api/responses';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from './testing/disks';
 import { Lines, type Quality } from './testing/lines';
@@ -36,8 +36,8 @@ async function openSite(context: TestContext) {
   return { lines, site, start: (kiosk: number) => site.start(kiosk, { wrapper: lines.on(kiosk) }) };
 }
 
-async function statusOf(site: DiskSite, kiosk: number): Promise<StatusAnswer> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+async function statusOf(site: DiskSite, kiosk: number): Promise<StatusResponse> {
+  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
 it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', { timeout: 180_000 }, async (context) => {
@@ -72,14 +72,14 @@ it('a kiosk that was off catches up over a slow link and says so, while the othe
   lines.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
   const first = lines.received(3);
   await start(3);
-  const answers: Answer[] = [];
+  const responses: Response[] = [];
   const sellAndLook = async () => {
-    answers.push(await site.buy(3));
+    responses.push(await site.buy(3));
     return (await statusOf(site, 3)).applied;
   };
   await expect.poll(sellAndLook, POLL).toBeGreaterThanOrEqual(applied);
   const isBehind = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
-  expect(answers).toContainEqual(expect.objectContaining(isBehind));
+  expect(responses).toContainEqual(expect.objectContaining(isBehind));
   expect(lines.received(3) - first).toBeLessThan(2_000_000);
 
   // It needs a snapshot now, and the site needs its vote before the snapshot has arrived.

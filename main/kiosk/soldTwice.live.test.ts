@@ -1,15 +1,15 @@
 import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
-import type { BuyAnswer } from '../../shared/commands/buy';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { StatusResponse } from '../../shared/commands/status';
 import { HASH_INTERVAL } from '../../shared/constants';
 import type { SiteFile } from '../../shared/domain/site';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { Founding, Value } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
 import { skipBecause } from '../../shared/testing/skip';
-import { witnessFolder } from '../site/folders';
+import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
 import { DiskSite, type Launch } from './testing/disks';
@@ -50,7 +50,7 @@ async function startedApart(context: TestContext): Promise<PrivateHosts> {
 async function foundApart(processes: Processes, buyers: readonly string[]): Promise<void> {
   const { uid, kiosks, events } = JSON.parse(await readFile(processes.siteFile, 'utf8')) as SiteFile;
   const stores = await Promise.all(
-    THREE.map((kiosk) => Store.open({ folder: processes.data(kiosk), witnesses: witnessFolder(), kiosk, uid })),
+    THREE.map((kiosk) => Store.open({ folder: processes.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
   const members = stores.map(({ incarnation }, index) => {
     const { id: kiosk, ...address } = kiosks[index]!;
@@ -77,7 +77,7 @@ async function lead(kiosk: number): Promise<void> {
   await expect
     .poll(async () => {
       await site.ask(2, { op: 'change', change: 'leader', kiosk });
-      return ((await site.ask(kiosk, { op: 'status' })) as StatusAnswer).leader;
+      return ((await site.ask(kiosk, { op: 'status' })) as StatusResponse).leader;
     }, PATIENCE)
     .toBe(kiosk);
 }
@@ -199,7 +199,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
 
     await site.start(1);
     expect(await site.client(1, 'recover', 'test', 'match=1')).toMatchObject({ status: 0 });
-    const later = [await site.buy(1), await site.buy(1)].flatMap((answer) => (answer as BuyAnswer).tickets);
+    const later = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(later).toHaveLength(2);
     numbers();
     const log = await site.log(1);

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import type { FencesByKind } from '../storage';
 import { Fences } from './fences';
-import { recoveryAfter, SalesGuard, type SalesGuardPorts } from './splitBrainGuard';
+import { recoveryAfter, SplitBrainGuard, type SplitBrainGuardDeps } from './splitBrainGuard';
 import { HELD_BACK_MS } from './timing';
 
 const HOUR = 3_600_000;
@@ -20,7 +20,7 @@ it('the age of a recovery is right even if the wall clock was ahead when it was 
     { kind: 'recovery', members: [{ kiosk: 1, incarnation: 'one' }], at: Date.now() + HOUR },
   ];
   const engine = { view: () => ({ generation: 2, recovery: 'one' }), tickets: { memberships } };
-  const guard = new SalesGuard({ kiosk: 1, engine } as unknown as SalesGuardPorts, []);
+  const guard = new SplitBrainGuard({ kiosk: 1, engine } as unknown as SplitBrainGuardDeps, []);
   expect(guard.logStatus.recoveries).toEqual([{ incarnation: 'one', ms: 0 }]);
   vi.advanceTimersByTime(HOUR / 2);
   expect(guard.logStatus.recoveries).toEqual([{ incarnation: 'one', ms: HOUR / 2 }]);
@@ -39,25 +39,25 @@ async function started(found: FencesByKind, members: readonly number[]) {
     progress: () => view,
     isMember: () => true,
     write: vi.fn(),
-    onSaved: () => guard.review(),
+    onSaved: () => guard.tick(),
     onFault: vi.fn(),
   });
-  const engine = { view: () => view, tickets: { memberships: [] }, shutOutFrom: () => null };
-  const ports = { kiosk: 1, engine, fences, history: { lastSoldAt: () => null }, isRunning: () => true, holdBack: vi.fn(), log: vi.fn() };
-  const guard: SalesGuard = new SalesGuard(ports as unknown as SalesGuardPorts, []);
+  const engine = { view: () => view, tickets: { memberships: [] }, fencedFrom: () => null };
+  const deps = { kiosk: 1, engine, fences, history: { lastSoldAt: () => null }, isRunning: () => true, holdBack: vi.fn(), log: vi.fn() };
+  const guard: SplitBrainGuard = new SplitBrainGuard(deps as unknown as SplitBrainGuardDeps, []);
   await guard.open();
-  return { guard, fences, view, holdBack: ports.holdBack };
+  return { guard, fences, view, holdBack: deps.holdBack };
 }
 
 it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', async () => {
   const { guard, fences, view } = await started({}, [1, 2, 3]);
   view.disputedBy = [2];
-  guard.review();
+  guard.tick();
   expect([guard.obstacle, fences.isFenced]).toEqual([null, true]);
   await fences.flush();
   expect(guard.obstacle?.code).toBe('states_differ');
   view.disputedBy = [];
-  guard.review();
+  guard.tick();
   expect([guard.obstacle, fences.isFenced]).toEqual([null, true]);
 });
 
@@ -67,16 +67,16 @@ it('a kiosk that was offline during a recovery stops its offline sales as soon a
   vi.advanceTimersByTime(1_000);
   const status = { generation: 2, recovery: 'two', openMs: 0, soldMs: null, recoveries: [{ incarnation: 'two', ms: 0 }] };
   guard.onStatus({ kiosk: 2, incarnation: 'two' }, status);
-  guard.review();
+  guard.tick();
   expect(fences.isFenced).toBe(true);
   expect(holdBack).not.toHaveBeenCalled();
 });
 
 it.each([
-  { reason: said('older_generation', 2, 2, 1), members: [1], isFinal: false },
-  { reason: said('recovery_was_needless', [2, 3], 1), members: [1, 4, 5], isFinal: false },
-  { reason: said('recovery_was_needless', [2, 3], 1), members: [1], isFinal: true },
-  { reason: said('recovered_twice', 2, 1), members: [1], isFinal: true },
+  { reason: localized('older_generation', 2, 2, 1), members: [1], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), members: [1, 4, 5], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), members: [1], isFinal: true },
+  { reason: localized('recovered_twice', 2, 1), members: [1], isFinal: true },
 ])(
   'holding back for $reason.code survives a restart; with members $members it is final: $isFinal',
   async ({ reason, members, isFinal }) => {
@@ -84,7 +84,7 @@ it.each([
     expect(guard.obstacle).toEqual(reason);
     expect(holdBack).toHaveBeenLastCalledWith(true);
     vi.advanceTimersByTime(HELD_BACK_MS);
-    guard.review();
+    guard.tick();
     expect(holdBack).toHaveBeenLastCalledWith(isFinal);
   },
 );

@@ -1,8 +1,8 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
-import { englishOf, type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { LogStatus } from '../../shared/log/messages';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import type { Engine } from '../engine';
 import type { History } from '../history/history';
 import { isOtherLog } from '../mesh/linkRefusal';
@@ -12,10 +12,10 @@ import type { Fences } from './fences';
 import { OtherLogs, type OwnLog } from './otherLogs';
 import { DISK_SILENT_MS, HELD_BACK_MS, JUST_OPENED_MS } from './timing';
 
-export interface SalesGuardPorts {
+export interface SplitBrainGuardDeps {
   readonly kiosk: KioskId;
   readonly dataFolder: string;
-  readonly engine: Pick<Engine, 'view' | 'tickets' | 'shutOutFrom'>;
+  readonly engine: Pick<Engine, 'view' | 'tickets' | 'fencedFrom'>;
   readonly history: Pick<History, 'lastSoldAt'>;
   readonly fences: Fences;
   /** False once this kiosk has failed or is shutting down. */
@@ -29,9 +29,9 @@ export interface SalesGuardPorts {
  * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, or while
  * its disk doesn't answer.
  */
-export class SalesGuard {
+export class SplitBrainGuard {
   private readonly otherLogs = new OtherLogs(() => performance.now());
-  private why: Said | null = null;
+  private why: LocalizedMessage | null = null;
   private holdsBack = false;
   /** A kiosk that was holding back when its last run ended goes on until this time, as if it had just heard of the other log. */
   private holdsBackUntil = 0;
@@ -45,7 +45,7 @@ export class SalesGuard {
   private readonly seen = new Map<Incarnation, number>();
 
   constructor(
-    private readonly ports: SalesGuardPorts,
+    private readonly deps: SplitBrainGuardDeps,
     journal: readonly JournalRecord[],
   ) {
     this.soldAt = lastSoldAt(journal);
@@ -53,19 +53,19 @@ export class SalesGuard {
 
   /** Must finish before other kiosks hear of this log. */
   async open(): Promise<void> {
-    if (this.ports.fences.reasonFor('other_log') !== null) this.holdsBackUntil = performance.now() + HELD_BACK_MS;
-    this.review();
-    this.soldAt ??= await this.ports.history.lastSoldAt();
+    if (this.deps.fences.reasonFor('other_log') !== null) this.holdsBackUntil = performance.now() + HELD_BACK_MS;
+    this.tick();
+    this.soldAt ??= await this.deps.history.lastSoldAt();
   }
 
   /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
-  get obstacle(): Said | null {
+  get obstacle(): LocalizedMessage | null {
     return this.why;
   }
 
   /** What this kiosk tells others about its log. */
   get logStatus(): LogStatus {
-    const { generation, recovery } = this.ports.engine.view(performance.now());
+    const { generation, recovery } = this.deps.engine.view(performance.now());
     const { openSince, soldAt, recoveries } = this.own;
     const age = (since: number) => performance.now() - since;
     return {
@@ -94,7 +94,7 @@ export class SalesGuard {
 
   /** A linked kiosk may know better when their common log was in use. */
   onLinked({ generation, openMs, soldMs }: LogStatus): void {
-    if (generation !== this.ports.engine.view(performance.now()).generation) return;
+    if (generation !== this.deps.engine.view(performance.now()).generation) return;
     if (openMs !== null && this.why === null && !this.holdsBack)
       this.openSince = Math.min(this.openSince ?? Number.POSITIVE_INFINITY, performance.now() - openMs);
     if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, Date.now() - soldMs);
@@ -103,15 +103,15 @@ export class SalesGuard {
   /** An unlinked kiosk says which log it has. Removed kiosks are ignored, unless a recovery gave them up. */
   onStatus(from: Identity, status: LogStatus): void {
     const gaveUp = this.own.recoveries.some(({ before }) => before.includes(from.kiosk));
-    if ((this.ports.engine.shutOutFrom(from) !== null && !gaveUp) || !isOtherLog(status, this.logStatus)) return;
+    if ((this.deps.engine.fencedFrom(from) !== null && !gaveUp) || !isOtherLog(status, this.logStatus)) return;
     this.otherLogs.hear(from.kiosk, status);
     // Later, because the mesh or the replica is busy now.
-    setImmediate(() => this.review());
+    setImmediate(() => this.tick());
   }
 
   /** Decides again. Called regularly. */
-  review(): void {
-    const { kiosk, dataFolder, engine, isRunning, holdBack, log } = this.ports;
+  tick(): void {
+    const { kiosk, dataFolder, engine, isRunning, holdBack, log } = this.deps;
     if (!isRunning()) return;
     const before = this.why;
     const { disputedBy, selling, diskMs, members } = engine.view(performance.now());
@@ -120,8 +120,8 @@ export class SalesGuard {
     const successor = this.fence('newer_generation', selling ? null : this.otherLogs.successor(this.own));
     this.why =
       this.fence('other_log', other) ??
-      this.fence('states_differ', disputedBy.length > 0 ? said('states_differ', kiosk, disputedBy) : null) ??
-      (diskMs > DISK_SILENT_MS ? said('disk_silent', dataFolder) : null) ??
+      this.fence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??
+      (diskMs > DISK_SILENT_MS ? localized('disk_silent', dataFolder) : null) ??
       (performance.now() - this.soldUntil > HELD_BACK_MS ? successor : null);
     if (other !== null) this.openSince = null;
     if (this.holdsBack !== (other !== null)) {
@@ -129,13 +129,13 @@ export class SalesGuard {
       holdBack(this.holdsBack);
     }
     if ((before === null) === (this.why === null)) return;
-    log(`kiosk ${kiosk} ${this.why === null ? 'may sell again' : `sells nothing: ${englishOf(this.why)}`}`);
+    log(`kiosk ${kiosk} ${this.why === null ? 'may sell again' : `sells nothing: ${toEnglish(this.why)}`}`);
   }
 
   /** Raises a fence if there is a reason. @returns the reason once the fence is durable, and otherwise null */
-  private fence(kind: FenceKind, reason: Said | null): Said | null {
+  private fence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
     if (reason === null) return null;
-    const { fences } = this.ports;
+    const { fences } = this.deps;
     fences.raise(kind, { reason });
     return fences.reasonFor(kind) === null ? null : reason;
   }
@@ -144,14 +144,14 @@ export class SalesGuard {
    * Why this kiosk holds back even if it does not hear the other log. A kiosk whose own recovery was a mistake, and which is its own
    * majority, would sell again whenever its network fails. So it holds back until it rejoins.
    */
-  private rememberedOtherLog(members: number): Said | null {
-    const reason = this.ports.fences.reasonFor('other_log');
+  private rememberedOtherLog(members: number): LocalizedMessage | null {
+    const reason = this.deps.fences.reasonFor('other_log');
     const isFinal = members === 1 && reason?.code !== 'older_generation';
     return isFinal || performance.now() < this.holdsBackUntil ? reason : null;
   }
 
   private get own(): OwnLog {
-    const { memberships } = this.ports.engine.tickets;
+    const { memberships } = this.deps.engine.tickets;
     // Converts to the monotonic clock, since the wall clock may be changed.
     const passed = (at: number) => performance.now() - Math.max(0, Date.now() - at);
     const recoveredAt = (incarnation: Incarnation, at: number) => {
@@ -160,7 +160,7 @@ export class SalesGuard {
       return Math.min(seen, passed(at));
     };
     return {
-      kiosk: this.ports.kiosk,
+      kiosk: this.deps.kiosk,
       openSince: this.openSince,
       soldAt: this.soldAt === null ? null : passed(this.soldAt),
       recoveries: memberships.flatMap(({ kind, members, at = 0 }, index) => {
@@ -181,7 +181,7 @@ export function recoveryAfter(soldAt: number | null): number {
 /** Time of the newest command in the journal; null if there is none since the last snapshot. */
 function lastSoldAt(records: readonly JournalRecord[]): number | null {
   for (const record of records.toReversed()) {
-    const command = record.t === 'accept' || record.t === 'learn' ? commandsOf(record.value).at(-1) : undefined;
+    const command = record.t === 'accept' || record.t === 'learn' ? commandsIn(record.value).at(-1) : undefined;
     if (command !== undefined) return command.at;
   }
   return null;

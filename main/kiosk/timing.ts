@@ -3,8 +3,8 @@ export const NO_MAJORITY_MS = 900;
 /** A `show` waits at most this long for its confirmation; without a leader, NO_MAJORITY_MS. */
 export const CONFIRM_MS = 5_000;
 /** How often open requests are checked and the ages on the screen updated; also on a quiet site. */
-export const REVIEW_MS = 100;
-export const QUIET_REVIEW_MS = 1_000;
+export const HOUSEKEEPING_MS = 100;
+export const QUIET_HOUSEKEEPING_MS = 1_000;
 /** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
 export const VIEW_MS = 500;
 /** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */

@@ -1,9 +1,9 @@
 import { cp, lstat, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Answer } from '../../shared/api/responses';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import { Processes } from './testing/processes';
 
 /** Who can link with a running site, and what other users of the machine can read. */
@@ -17,12 +17,12 @@ beforeEach(async () => {
 });
 afterEach(() => site.remove());
 
-function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Answer> {
+function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
 }
 
-async function status(kiosk: number): Promise<StatusAnswer> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+async function status(kiosk: number): Promise<StatusResponse> {
+  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
 async function open(): Promise<void> {
@@ -30,7 +30,7 @@ async function open(): Promise<void> {
   for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
 }
 
-function change(at: number, kind: 'add' | 'remove', kiosk: number): Promise<Answer> {
+function change(at: number, kind: 'add' | 'remove', kiosk: number): Promise<Response> {
   return site.ask(at, { op: 'change', change: kind, kiosk, timeoutMs: 60_000 });
 }
 
@@ -58,7 +58,7 @@ describe('a stolen kiosk', () => {
 
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
     await expect.poll(() => buy(3, 'back'), POLL).toMatchObject({ ok: true });
-    const show = (await site.ask(1, { op: 'show' })) as ShowAnswer;
+    const show = (await site.ask(1, { op: 'show' })) as ShowResponse;
     expect(show.state.events[0]!.sold).toBe(5);
   });
 

@@ -3,16 +3,16 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Request } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
-import type { BuyAnswer } from '../../shared/commands/buy';
-import type { ShowAnswer } from '../../shared/commands/show';
-import type { StatusAnswer } from '../../shared/commands/status';
+import type { Response } from '../../shared/api/responses';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { APP_VERSION } from '../../shared/version';
 import { audit } from '../operator/audit';
 import { openSource, type Source } from '../operator/source';
 import { bundle } from './testing/bundle';
-import { keptProgram, keptSite, type Said } from './testing/keptRelease';
+import { keptProgram, keptSite, type LocalizedMessage } from './testing/keptRelease';
 import { level } from './testing/level';
 import { officeDay } from './testing/officeDay';
 import { PROGRAMS, type Processes } from './testing/processes';
@@ -32,7 +32,7 @@ const PAUSE_MS = 20;
 const UPDATE = /update this kiosk/;
 
 let site: Processes;
-let said: Said;
+let said: LocalizedMessage;
 afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
@@ -47,8 +47,8 @@ async function nextRelease(folder: string): Promise<string> {
   return folder;
 }
 
-async function status(kiosk: number): Promise<StatusAnswer> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusAnswer;
+async function status(kiosk: number): Promise<StatusResponse> {
+  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
 /** A clerk who sells tickets at any running kiosk, and repeats unanswered requests with the same id. */
@@ -75,12 +75,12 @@ class Clerk {
       const id = `sale-${number}`;
       for (;;) {
         const kiosk = this.kiosks[this.place % this.kiosks.length]!;
-        const answer: Answer | null = await site
+        const response: Response | null = await site
           .ask(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id, timeoutMs: 2_000 })
           .catch(() => null);
-        if (answer?.ok) break;
-        if (answer !== null && !answer.ok && !['no_majority', 'timeout', 'unreachable', 'faulty'].includes(answer.reason))
-          this.refusals.push(`${answer.reason}: ${answer.message}`);
+        if (response?.ok) break;
+        if (response !== null && !response.ok && !['no_majority', 'timeout', 'unreachable', 'faulty'].includes(response.reason))
+          this.refusals.push(`${response.reason}: ${response.message}`);
         this.place += 1;
         if (this.over) return;
       }
@@ -98,13 +98,15 @@ async function start(programs: string, kiosks: readonly number[] = KIOSKS): Prom
 }
 
 /** Sold tickets of the match. */
-function sold({ state }: ShowAnswer): number {
+function sold({ state }: ShowResponse): number {
   return state.events.find(({ id }) => id === 'match')!.sold;
 }
 
 /** The versions of commands that a kiosk's log has allowed. */
 async function versions(kiosk: number) {
-  return (await site.insist<ShowAnswer>(kiosk, { op: 'show' })).log.filter(({ kind }) => kind === 'version').map(({ version }) => version);
+  return (await site.insist<ShowResponse>(kiosk, { op: 'show' })).log
+    .filter(({ kind }) => kind === 'version')
+    .map(({ version }) => version);
 }
 
 describe('the kept release', () => {
@@ -180,7 +182,7 @@ describe('the kept release', () => {
 
     // The old program says what to do, and disturbs nobody.
     await expect.poll(() => status(5), POLL).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
-    const { sale } = await site.insist<BuyAnswer>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
+    const { sale } = await site.insist<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.insist(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.

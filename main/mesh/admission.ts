@@ -18,11 +18,11 @@ export function admit(
   isRevoked: (serial: string) => boolean,
 ): Admission {
   const name = commonName(certificate);
-  if (isRevoked(serialOf(certificate)))
+  if (isRevoked(readSerial(certificate)))
     return {
       ok: false,
       isRevoked: true,
-      sentence: `the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`,
+      message: `the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`,
     };
   // First of all, since the hello of another version may look different.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
@@ -46,7 +46,7 @@ export function admit(
 }
 
 /** In the format of the site file's list of revoked certificates. */
-export function serialOf(certificate: PeerCertificate): string {
+export function readSerial(certificate: PeerCertificate): string {
   return String(certificate.serialNumber).toUpperCase();
 }
 
@@ -56,6 +56,6 @@ export function commonName(certificate: PeerCertificate): string {
   return typeof name === 'string' ? quote(name) : 'a certificate without a name';
 }
 
-function refused(sentence: string): Admission {
-  return { ok: false, sentence };
+function refused(message: string): Admission {
+  return { ok: false, message };
 }

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import { describe, expect, it } from 'vitest';
-import { Gate } from './connectionLimiter';
+import { ConnectionLimiter } from './connectionLimiter';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, STRANGERS_MAX, STRANGERS_PER_ADDRESS } from './settings';
 
 let port = 1_000;
@@ -22,7 +22,7 @@ class Caller extends EventEmitter {
 function gateAt() {
   const clock = { now: 0 };
   const floods: string[] = [];
-  const gate = new Gate(
+  const gate = new ConnectionLimiter(
     () => clock.now,
     (address) => floods.push(address),
   );

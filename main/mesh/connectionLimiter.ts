@@ -20,7 +20,7 @@ interface Allowance {
  * oldest one is closed, silent ones first. Addresses where kiosks of the site are have places of their own. A TLS handshake, the
  * most expensive thing that a stranger can cause, takes a token of its address.
  */
-export class Gate {
+export class ConnectionLimiter {
   private readonly strangers = new Map<string, Stranger>();
   private readonly allowances = new Map<string, Allowance>();
   private readonly site = new Set<string>();
@@ -45,8 +45,8 @@ export class Gate {
 
   /** Gives a new connection a place. */
   admit(socket: Socket): void {
-    const name = nameOf(socket);
-    const address = addressOf(socket);
+    const name = connectionKey(socket);
+    const address = peerAddress(socket);
     const all = [...this.strangers.values()];
     const alike = all.filter((other) => other.address === address);
     if (alike.length >= STRANGERS_PER_ADDRESS) this.makeRoom(alike);
@@ -60,9 +60,9 @@ export class Gate {
 
   /** The connection has sent its first bytes. Returns whether it may start a handshake; if not, it is closed. */
   speaks(socket: Socket): boolean {
-    const stranger = this.strangers.get(nameOf(socket));
+    const stranger = this.strangers.get(connectionKey(socket));
     if (stranger === undefined) return false;
-    const allowance = this.allowanceOf(stranger.address);
+    const allowance = this.findAllowance(stranger.address);
     if (allowance.tokens < 1) {
       this.onFlood(stranger.address);
       socket.destroy();
@@ -75,26 +75,26 @@ export class Gate {
 
   /** The connection belongs to a kiosk of this site: frees its place and returns its token. The socket may be the TLS socket. */
   proved(socket: Socket): void {
-    const address = addressOf(socket);
+    const address = peerAddress(socket);
     this.reserve(address);
-    const allowance = this.allowanceOf(address);
+    const allowance = this.findAllowance(address);
     allowance.tokens = Math.min(HANDSHAKES_BURST, allowance.tokens + 1);
-    this.strangers.delete(nameOf(socket));
+    this.strangers.delete(connectionKey(socket));
   }
 
   /** Whether it has not yet shown a certificate of the site. */
   isStranger(socket: Socket): boolean {
-    return this.strangers.has(nameOf(socket));
+    return this.strangers.has(connectionKey(socket));
   }
 
   private makeRoom(strangers: readonly Stranger[]): void {
     const oldest = strangers.find(({ speaks }) => !speaks) ?? strangers[0]!;
     this.onFlood(oldest.address);
-    this.strangers.delete(nameOf(oldest.socket));
+    this.strangers.delete(connectionKey(oldest.socket));
     oldest.socket.destroy();
   }
 
-  private allowanceOf(address: string): Allowance {
+  private findAllowance(address: string): Allowance {
     const now = this.now();
     const known = this.allowances.get(address);
     if (known !== undefined) {
@@ -114,7 +114,7 @@ function forgetOldest(addresses: Map<string, unknown> | Set<string>): void {
   if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
 }
 
-function addressOf({ remoteAddress }: Socket): string {
+function peerAddress({ remoteAddress }: Socket): string {
   return plain(remoteAddress ?? 'unknown');
 }
 
@@ -124,6 +124,6 @@ function plain(address: string): string {
 }
 
 /** The same for a TCP socket and for the TLS socket over it. */
-function nameOf(socket: Socket): string {
-  return `${addressOf(socket)} ${socket.remotePort ?? 0}`;
+function connectionKey(socket: Socket): string {
+  return `${peerAddress(socket)} ${socket.remotePort ?? 0}`;
 }

@@ -1,8 +1,8 @@
 import type { PeerCertificate } from 'node:tls';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { certificateName } from '../../shared/domain/site';
-import { type Said, said } from '../../shared/i18n/messages';
-import { admit, commonName, serialOf } from './admission';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { admit, commonName, readSerial } from './admission';
 import type { Names } from './names';
 import type { LinkPorts, MeshOptions, PeerAddress, TlsFiles, Wire } from './options';
 import { certificateFault, isCertificateFault, isOutOfDate, isTooLarge, quote, tooLarge } from './refusals';
@@ -53,10 +53,10 @@ export class Dialer {
   ) {}
 
   /** Why it can't link, if waiting or the operator can solve that. */
-  get hindrance(): Said | null {
+  get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
-    if (this.names.isMissing(host)) return said('name_unknown', kiosk, host);
-    return this.isOutOfDate ? said('not_valid_now', kiosk, new Date().toISOString().slice(0, 10)) : null;
+    if (this.names.isMissing(host)) return localized('name_unknown', kiosk, host);
+    return this.isOutOfDate ? localized('not_valid_now', kiosk, new Date().toISOString().slice(0, 10)) : null;
   }
 
   isFor({ host, port }: PeerAddress): boolean {
@@ -162,7 +162,7 @@ export class Dialer {
       const refused = !socket.active;
       const cause = refused ? `it refused: ${quote(error.message)}` : this.tellable(error, certificate !== null);
       // Don't believe what a stolen kiosk says about the site.
-      if (refused && certificate !== null && !options.isRevoked(serialOf(certificate)))
+      if (refused && certificate !== null && !options.isRevoked(readSerial(certificate)))
         this.ports.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       if (cause !== null) this.ports.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
       this.fail(refused ? REFUSED_RETRY_MS : undefined);
@@ -180,7 +180,7 @@ export class Dialer {
     const refusal = admission.ok ? options.linkRefusal(admission.hello) : admission;
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
-      ports.onRefused(`refused a link: ${refusal?.sentence}`);
+      ports.onRefused(`refused a link: ${refusal?.message}`);
       ports.onUnlink(this.peer.kiosk, socket);
       this.fail(REFUSED_RETRY_MS);
       return;

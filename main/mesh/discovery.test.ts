@@ -1,10 +1,10 @@
 import { afterEach, expect, it } from 'vitest';
 import { skipBecause } from '../../shared/testing/skip';
 import { hasMulticast } from '../kiosk/testing/multicast';
-import { Nearby } from './discovery';
+import { Discovery } from './discovery';
 import type { PeerAddress } from './index';
 
-const open: Nearby[] = [];
+const open: Discovery[] = [];
 afterEach(() => Promise.all(open.splice(0).map((one) => one.close())));
 
 /** Each test has its own site, because all use the same loopback interface. */
@@ -14,7 +14,7 @@ const uid = `uid${process.pid}`;
 function kiosk(id: number, site = uid): Map<number, PeerAddress> {
   const found = new Map<number, PeerAddress>();
   const self = { id, name: `Gate ${id}`, host: '127.0.0.1', port: 7_400 + id, priority: 0 };
-  open.push(new Nearby({ uid: site, self, onFound: (address) => found.set(address.kiosk, address), log: () => {} }));
+  open.push(new Discovery({ uid: site, self, onFound: (address) => found.set(address.kiosk, address), log: () => {} }));
   return found;
 }
 

@@ -40,7 +40,7 @@ interface DnsRecord {
 }
 
 /** Finds kiosks of this site on the same network by multicast DNS, even if the site file and the log have wrong addresses. */
-export class Nearby {
+export class Discovery {
   private readonly bonjour: Bonjour;
   private readonly asking: NodeJS.Timeout;
   private failed = false;

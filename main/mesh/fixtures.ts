@@ -18,7 +18,7 @@ export async function makeBundles(uid = UID): Promise<readonly [TlsFiles, TlsFil
   return [await make(1), await make(2), await make(3)];
 }
 
-export function helloOf(kiosk: number, changes: Partial<Hello> = {}): Hello {
+export function makeHello(kiosk: number, changes: Partial<Hello> = {}): Hello {
   return {
     site: 'one',
     uid: UID,
@@ -78,7 +78,7 @@ export class Station {
   }
 
   refused(words: RegExp): Promise<void> {
-    return this.until(() => this.refusals.some((sentence) => words.test(sentence)));
+    return this.until(() => this.refusals.some((message) => words.test(message)));
   }
 
   received(count: number): Promise<void> {
@@ -109,7 +109,7 @@ export class Workshop {
   ): Promise<Station> {
     const station = new Station();
     station.mesh = await Mesh.start({
-      hello: helloOf(kiosk, options.hello),
+      hello: makeHello(kiosk, options.hello),
       news: () => ({
         generation: options.hello?.generation ?? 1,
         recovery: options.hello?.recovery ?? '',
@@ -133,7 +133,7 @@ export class Workshop {
         expect(from.incarnation).toBe(`incarnation${from.kiosk}`);
         station.tell(station.messages, message);
       },
-      onRefused: (sentence) => station.tell(station.refusals, sentence),
+      onRefused: (message) => station.tell(station.refusals, message),
     });
     this.later(() => station.mesh.close());
     return station;

@@ -10,13 +10,13 @@ import type { LinkRefusal } from './index';
 export function linkRefusal(hello: Hello, self: KioskId, own: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
   if (isOtherLog(hello, own)) {
     return {
-      sentence: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${own.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
+      message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${own.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
       standing: own,
     };
   }
   if (removedFrom === null) return null;
   return {
-    sentence: `kiosk ${hello.kiosk} was removed from the site at slot ${removedFrom}; add it again with add_kiosk ${hello.kiosk}`,
+    message: `kiosk ${hello.kiosk} was removed from the site at slot ${removedFrom}; add it again with add_kiosk ${hello.kiosk}`,
     removedFrom,
   };
 }

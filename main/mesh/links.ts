@@ -1,28 +1,28 @@
 import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
-import { type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { Hello, Message } from '../../shared/log/messages';
 import type { Command, Value } from '../../shared/log/values';
 import { APP_VERSION } from '../../shared/version';
 import type { Engine, Event } from '../engine';
 import type { Fences } from '../kiosk/fences';
-import type { SalesGuard } from '../kiosk/splitBrainGuard';
+import type { SplitBrainGuard } from '../kiosk/splitBrainGuard';
 import { ALIVE_MS, NEARBY_AFTER_MS } from '../kiosk/timing';
-import { type Bundle, serialOf } from '../site/load';
+import { type Bundle, readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import { ChosenPrinters } from '../status/chosenPrinters';
 import { Addresses, listenHost } from './addresses';
-import type { Nearby } from './discovery';
+import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions } from './index';
 import { linkRefusal } from './linkRefusal';
 
-export interface LinksPorts {
+export interface LinksDeps {
   readonly self: KioskSpec;
   readonly incarnation: string;
   readonly files: SiteFiles;
   readonly engine: Engine;
-  readonly salesGuard: SalesGuard;
+  readonly splitBrainGuard: SplitBrainGuard;
   readonly fences: Fences;
   /** Gives an event to the engine. */
   readonly input: (event: Event) => void;
@@ -38,7 +38,7 @@ export class Links {
   readonly addresses: Addresses;
   readonly printers: ChosenPrinters;
   private mesh: Mesh | null = null;
-  private nearby: Nearby | null = null;
+  private nearby: Discovery | null = null;
   private finder: NodeJS.Timeout | null = null;
   private closing: Promise<void> | null = null;
   /** Kiosks that are being added. They are linked even if they were removed before. */
@@ -47,8 +47,8 @@ export class Links {
   private readonly heardAt = new Map<KioskId, number>();
   private isDouble = false;
 
-  constructor(private readonly ports: LinksPorts) {
-    const { self, files, onChange } = ports;
+  constructor(private readonly deps: LinksDeps) {
+    const { self, files, onChange } = deps;
     this.addresses = new Addresses(files.site, self.id);
     this.printers = new ChosenPrinters({
       self: self.id,
@@ -61,15 +61,15 @@ export class Links {
 
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
-    const { self, files, engine, salesGuard, fences, input, onChange, log } = this.ports;
+    const { self, files, engine, splitBrainGuard, fences, input, onChange, log } = this.deps;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.hello(),
-      news: (to) => ({ ...salesGuard.logStatus, remembers: [...engine.remembers(to)] }),
+      news: (to) => ({ ...splitBrainGuard.logStatus, remembers: [...engine.remembers(to)] }),
       linkRefusal: (hello) => {
-        const removedFrom = this.joining.has(hello.kiosk) ? null : engine.shutOutFrom(hello);
-        salesGuard.onStatus(hello, hello);
-        return linkRefusal(hello, self.id, salesGuard.logStatus, removedFrom) ?? this.duplicate(hello);
+        const removedFrom = this.joining.has(hello.kiosk) ? null : engine.fencedFrom(hello);
+        splitBrainGuard.onStatus(hello, hello);
+        return linkRefusal(hello, self.id, splitBrainGuard.logStatus, removedFrom) ?? this.duplicate(hello);
       },
       isRevoked: (serial) => files.isRevoked(serial),
       onRemoved: (removedFrom) => fences.raise('removed', { removedFrom }),
@@ -78,7 +78,7 @@ export class Links {
         this.isDouble = true;
         onChange();
       },
-      onOtherLog: (kiosk, status) => salesGuard.onStatus({ kiosk, incarnation: '' }, status),
+      onOtherLog: (kiosk, status) => splitBrainGuard.onStatus({ kiosk, incarnation: '' }, status),
       listen: { port: self.port, ...(host === undefined ? {} : { host }) },
       tls: files.credentials.bundle,
       peers: this.addresses.peers(),
@@ -87,11 +87,11 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded addition has the address of the new kiosk, and the leader has to reach it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (this.printers.onMessage(from.kiosk, message) || this.ports.takes(from.kiosk, message)) return;
+        if (this.printers.onMessage(from.kiosk, message) || this.deps.takes(from.kiosk, message)) return;
         input({ type: 'message', from, message });
       },
       // The message may mention a fence, so it is logged only when that fence is durable.
-      onRefused: (sentence) => void fences.flush().then(() => log(sentence)),
+      onRefused: (message) => void fences.flush().then(() => log(message)),
     });
     // If the kiosk failed meanwhile, it stays up without links.
     if (this.closing !== null) await this.mesh.close();
@@ -100,14 +100,18 @@ export class Links {
 
   /** The port that it listens on. */
   get port(): number {
-    return this.mesh?.port || this.ports.self.port;
+    return this.mesh?.port || this.deps.self.port;
   }
 
   /** Why this kiosk can't reach the others, if known. */
-  get hindrance(): Said | null {
-    const { files, fences, self } = this.ports;
+  get linkError(): LocalizedMessage | null {
+    const { files, fences, self } = this.deps;
     return (
-      files.credentials.hindrance ?? fences.reason ?? (this.isDouble ? said('runs_twice', self.id) : null) ?? this.mesh?.hindrance ?? null
+      files.credentials.linkError ??
+      fences.reason ??
+      (this.isDouble ? localized('runs_twice', self.id) : null) ??
+      this.mesh?.linkError ??
+      null
     );
   }
 
@@ -132,9 +136,9 @@ export class Links {
   }
 
   /** Closes links with kiosks that were removed, and checks that this kiosk's certificate is not revoked. Called regularly. */
-  review(): void {
-    const { files } = this.ports;
-    if (this.closing === null && files.isRevoked(serialOf(files.credentials.bundle.cert))) this.onRevoked();
+  tick(): void {
+    const { files } = this.deps;
+    if (this.closing === null && files.isRevoked(readSerial(files.credentials.bundle.cert))) this.onRevoked();
     this.mesh?.reconsider();
   }
 
@@ -150,7 +154,7 @@ export class Links {
 
   /** The members in a snapshot: their entries will not be applied again. */
   learnMembers(): void {
-    const { memberships } = this.ports.engine.tickets;
+    const { memberships } = this.deps.engine.tickets;
     this.dial(memberships.reduce((changed, { members }) => this.addresses.fromMembers(members) || changed, false));
   }
 
@@ -170,8 +174,8 @@ export class Links {
   }
 
   private onRevoked(): void {
-    const { fences, self } = this.ports;
-    fences.raise('revoked', { reason: said('own_certificate_revoked', self.id) });
+    const { fences, self } = this.deps;
+    fences.raise('revoked', { reason: localized('own_certificate_revoked', self.id) });
   }
 
   private async end(): Promise<void> {
@@ -184,12 +188,12 @@ export class Links {
    * the link from each other again and again.
    */
   private duplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
-    const { engine } = this.ports;
+    const { engine } = this.deps;
     const members = engine.tickets.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.kiosk === kiosk && member.incarnation === incarnation)) return null;
     const linked = engine.view(performance.now()).peers.find((peer) => peer.kiosk === kiosk);
     if (linked === undefined || linked.incarnation === incarnation || linked.heardMs > ALIVE_MS) return null;
-    return { sentence: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
+    return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
   /** @param changed whether there is a new address */
@@ -198,10 +202,10 @@ export class Links {
   }
 
   private connected(hello: Hello): void {
-    const { self, incarnation, salesGuard, input } = this.ports;
+    const { self, incarnation, splitBrainGuard, input } = this.deps;
     this.isDouble = false;
     this.dial(this.addresses.fromHello(hello));
-    salesGuard.onLinked(hello);
+    splitBrainGuard.onLinked(hello);
     const remembers = hello.remembers.find((of) => of.kiosk === self.id && of.incarnation === incarnation) ?? null;
     input({ type: 'connected', peer: { ...hello, remembers } });
     this.printers.connected(hello.kiosk);
@@ -209,22 +213,22 @@ export class Links {
 
   private disconnected(kiosk: KioskId): void {
     const now = performance.now();
-    const peer = this.ports.engine.view(now).peers.find((other) => other.kiosk === kiosk);
+    const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.printers.disconnected(kiosk);
-    this.ports.input({ type: 'disconnected', kiosk });
+    this.deps.input({ type: 'disconnected', kiosk });
   }
 
   /** Loaded later: this is a lot of code, and selling comes first. */
   private async findNearby(): Promise<void> {
-    const { Nearby } = await import('./discovery');
+    const { Discovery } = await import('./discovery');
     if (this.closing !== null) return;
-    const { self, files, log } = this.ports;
-    this.nearby = new Nearby({ uid: files.site.uid, self, onFound: (address) => this.dial(this.addresses.fromNetwork(address)), log });
+    const { self, files, log } = this.deps;
+    this.nearby = new Discovery({ uid: files.site.uid, self, onFound: (address) => this.dial(this.addresses.fromNetwork(address)), log });
   }
 
   private hello(): MeshOptions['hello'] {
-    const { self, incarnation, files } = this.ports;
+    const { self, incarnation, files } = this.deps;
     const { id: kiosk, name, host, port, priority } = self;
     const { site, uid } = files.site;
     const version = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };

@@ -2,10 +2,10 @@ import https from 'node:https';
 import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
-import { englishOf, type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../../shared/log/messages';
 import { admit } from './admission';
-import { Gate } from './connectionLimiter';
+import { ConnectionLimiter } from './connectionLimiter';
 import type { LinkPorts, MeshOptions, TlsFiles } from './options';
 import { certificateFault, isTooLarge, tooLarge } from './refusals';
 import {
@@ -33,19 +33,19 @@ export class MeshError extends Error {
 export class Listener {
   /** Listens, and passes the connections that the gate admits to `https`. */
   private readonly door = net.createServer({ noDelay: true }, (socket) => this.knock(socket));
-  private readonly gate: Gate;
+  private readonly gate: ConnectionLimiter;
   private readonly https: https.Server;
   private readonly server: Server;
   private readonly sockets = new Set<TcpSocket>();
   private listensOn = 0;
   private retry: NodeJS.Timeout | null = null;
-  private why: Said | null = null;
+  private why: LocalizedMessage | null = null;
 
   constructor(
     private readonly options: MeshOptions,
     private readonly ports: LinkPorts,
   ) {
-    this.gate = new Gate(
+    this.gate = new ConnectionLimiter(
       () => performance.now(),
       (address) => ports.onRefused(`turned away connections from ${address}: too many at once that show no certificate of this site`),
     );
@@ -85,7 +85,7 @@ export class Listener {
   }
 
   /** Why it can't listen now; it keeps trying. */
-  get hindrance(): Said | null {
+  get linkError(): LocalizedMessage | null {
     return this.why;
   }
 
@@ -107,9 +107,9 @@ export class Listener {
       return;
     }
     // An ending process may hold the port a little longer. Other errors come from the site file.
-    if (error.code !== 'EADDRINUSE') throw new MeshError(listenSentence(port, error));
-    this.why = said('port_taken', port);
-    this.ports.onRefused(englishOf(this.why));
+    if (error.code !== 'EADDRINUSE') throw new MeshError(listenErrorMessage(port, error));
+    this.why = localized('port_taken', port);
+    this.ports.onRefused(toEnglish(this.why));
     this.retry = setTimeout(() => void this.listen(), LISTEN_RETRY_MS);
   }
 
@@ -183,8 +183,8 @@ export class Listener {
     if (admission.ok) socket.data = admission.hello;
     if (refusal === null) next();
     else {
-      this.ports.onRefused(`refused a link: ${refusal.sentence}`);
-      next(Object.assign(new Error(refusal.sentence), { data: refusal }));
+      this.ports.onRefused(`refused a link: ${refusal.message}`);
+      next(Object.assign(new Error(refusal.message), { data: refusal }));
     }
   }
 
@@ -216,7 +216,7 @@ function secure({ key, cert, ca }: TlsFiles) {
   return { key, cert, ca, minVersion: 'TLSv1.3' as const };
 }
 
-function listenSentence(port: number, { code, message }: NodeJS.ErrnoException): string {
+function listenErrorMessage(port: number, { code, message }: NodeJS.ErrnoException): string {
   if (code === 'EACCES') return `can't listen on port ${port}: this user may not use it; choose one from 1024 on in the site file`;
   return `can't listen on port ${port} (${code ?? message}); correct this kiosk's port in the site file`;
 }

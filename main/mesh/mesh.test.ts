@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../../shared/log/messages';
 import { at, makeBundles, request, type Station, Workshop } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
@@ -75,7 +75,7 @@ describe('links', () => {
     });
     await one.linked('+2');
     expect(one.refusals).toEqual(['no link with kiosk 2: the name no-such-kiosk.invalid is not known']);
-    expect(one.mesh.hindrance).toBe(null);
+    expect(one.mesh.linkError).toBe(null);
   });
 
   it('work over IPv6', async () => {
@@ -256,10 +256,10 @@ describe('start and end', () => {
     const { port } = busy.address() as net.AddressInfo;
     const one = await shop.mesh(1, bundles[0]);
     const two = await shop.mesh(2, bundles[1], { port, peers: [at(1, one)] });
-    expect(two.mesh.hindrance).toEqual(said('port_taken', port));
+    expect(two.mesh.linkError).toEqual(localized('port_taken', port));
     await Promise.all([one.linked('+2'), two.linked('+1')]);
     busy.close();
-    await expect.poll(() => two.mesh.hindrance, { timeout: 10_000 }).toBe(null);
+    await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
     const three = await shop.mesh(3, bundles[2], { peers: [at(2, two)] });
     await three.linked('+2');
   });

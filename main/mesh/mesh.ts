@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { describeIssue } from '../../shared/domain/site';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type Hello, logStatusSchema, type Message, messageSchema } from '../../shared/log/messages';
 import { Dialer } from './dialer';
@@ -29,7 +29,7 @@ export class Mesh {
     onLink: (wire, hello) => this.link(wire, hello),
     onUnlink: (kiosk, wire) => this.unlink(kiosk, wire),
     onMessage: (kiosk, wire, value) => this.receive(kiosk, wire, value),
-    onRefused: (sentence) => this.refusals.add(sentence),
+    onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
   };
   /** Links with kiosks that should no longer be linked, and since when. */
@@ -41,8 +41,8 @@ export class Mesh {
   private constructor(private readonly options: MeshOptions) {
     this.tls = options.tls;
     this.refusals = new Refusals(
-      (sentence) => {
-        if (!this.closed) options.onRefused(sentence);
+      (message) => {
+        if (!this.closed) options.onRefused(message);
       },
       () => performance.now(),
     );
@@ -71,10 +71,10 @@ export class Mesh {
   }
 
   /** Why this kiosk lacks a link, if waiting or the operator can solve that. */
-  get hindrance(): Said | null {
-    if (this.listener.hindrance !== null) return this.listener.hindrance;
+  get linkError(): LocalizedMessage | null {
+    if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
-      const [why = null, ...others] = dialers.map(({ hindrance }) => hindrance);
+      const [why = null, ...others] = dialers.map(({ linkError }) => linkError);
       if (why !== null && !others.includes(null) && !this.links.has(kiosk)) return why;
     }
     return null;
@@ -99,7 +99,7 @@ export class Mesh {
     if (this.closed) return;
     for (const kiosk of new Set([...this.dialers.keys(), ...peers.map((peer) => peer.kiosk)])) {
       const addresses = peers.filter((peer) => peer.kiosk === kiosk);
-      const before = this.dialersOf(kiosk);
+      const before = this.findDialers(kiosk);
       const kept = before.filter((dialer) => addresses.some((address) => dialer.isFor(address)));
       const added = addresses
         .filter((address) => !before.some((dialer) => dialer.isFor(address)))
@@ -111,7 +111,7 @@ export class Mesh {
     }
   }
 
-  private dialersOf(kiosk: KioskId): readonly Dialer[] {
+  private findDialers(kiosk: KioskId): readonly Dialer[] {
     return this.dialers.get(kiosk) ?? [];
   }
 
@@ -135,7 +135,7 @@ export class Mesh {
       if (refusal === null) this.unwanted.delete(wire);
       else if (now - since < REMOVED_GRACE_MS) this.unwanted.set(wire, since);
       else {
-        this.refusals.add(`ended a link: ${refusal.sentence}`);
+        this.refusals.add(`ended a link: ${refusal.message}`);
         wire.emit(LINK_REFUSED_EVENT, refusal);
         this.drop(kiosk, wire);
       }
@@ -187,7 +187,7 @@ export class Mesh {
       old.wire.disconnect(true);
     }
     this.links.set(hello.kiosk, { wire, hello });
-    for (const dialer of this.dialersOf(hello.kiosk)) dialer.linked(wire);
+    for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(wire);
     this.options.onConnected(hello);
   }
 
@@ -199,7 +199,7 @@ export class Mesh {
   private unlink(kiosk: KioskId, wire: Wire): void {
     if (this.closed || this.links.get(kiosk)?.wire !== wire) return;
     this.links.delete(kiosk);
-    for (const dialer of this.dialersOf(kiosk)) dialer.begin();
+    for (const dialer of this.findDialers(kiosk)) dialer.begin();
     this.options.onDisconnected(kiosk);
   }
 
@@ -211,7 +211,7 @@ export class Mesh {
       this.options.onMessage({ kiosk, incarnation: link.hello.incarnation }, parsed.data);
       return;
     }
-    const type = typeOf(value);
+    const type = messageType(value);
     if (KNOWN_TYPES.has(type)) {
       const [issue] = parsed.error.issues;
       const fault = issue === undefined ? '' : `: ${quote(describeIssue(issue))}`;
@@ -230,7 +230,7 @@ function isWhole(value: unknown): value is number {
 }
 
 /** The type of a message. `String(value)` would be unsafe: a crafted object can make it throw. */
-function typeOf(value: unknown): string {
+function messageType(value: unknown): string {
   const type = (value as { readonly t?: unknown } | null | undefined)?.t;
   return typeof type === 'string' ? quote(type) : 'without a type';
 }

@@ -19,7 +19,7 @@ export interface TlsFiles {
 
 /** Why a kiosk of the site is refused a link; sent to it. */
 export interface LinkRefusal {
-  readonly sentence: string;
+  readonly message: string;
   /** It was removed from the site, from this slot on. */
   readonly removedFrom?: Slot;
   /** The certificate that it has shown is revoked. */
@@ -59,7 +59,7 @@ export interface MeshOptions {
   /** Messages of one peer arrive in order, each at most once. */
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
   /** A link or message was refused, here or by the peer. The same sentence comes at most once a minute. */
-  onRefused(sentence: string): void;
+  onRefused(message: string): void;
 }
 
 /** One end of a link: a client or server socket of socket.io. */
@@ -78,7 +78,7 @@ export interface LinkPorts {
   onLink(wire: Wire, hello: Hello): void;
   onUnlink(kiosk: KioskId, wire: Wire): void;
   onMessage(kiosk: KioskId, wire: Wire, value: unknown): void;
-  onRefused(sentence: string): void;
+  onRefused(message: string): void;
   /** The other side refused the link; `value` is its reason. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;
 }

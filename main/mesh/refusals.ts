@@ -6,17 +6,17 @@ export class Refusals {
   private readonly told = new Map<string, number>();
 
   constructor(
-    private readonly tell: (sentence: string) => void,
+    private readonly tell: (message: string) => void,
     private readonly now: () => number,
   ) {}
 
   /** Refusals with the same key count as the same one; by default the key is the sentence. */
-  add(sentence: string, key = sentence): void {
+  add(message: string, key = message): void {
     const now = this.now();
     for (const [other, at] of this.told) if (now - at >= REPEAT_REFUSAL_MS) this.told.delete(other);
     if (this.told.has(key) || this.told.size >= REFUSALS_MAX) return;
     this.told.set(key, now);
-    this.tell(sentence);
+    this.tell(message);
   }
 }
 

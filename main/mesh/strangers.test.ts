@@ -6,7 +6,7 @@ import { io, type Socket } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, helloOf, makeBundles, request, type Station, Workshop } from './fixtures';
+import { at, makeBundles, makeHello, request, type Station, Workshop } from './fixtures';
 import type { TlsFiles } from './index';
 import { Refusals } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
@@ -101,10 +101,10 @@ describe('strangers (S15)', () => {
 
   it('an id other than that in the certificate is refused', async () => {
     const two = await shop.mesh(2, bundles[1]);
-    expect(await refusal(rogueClient(two, bundles[2], helloOf(1)))).toMatch(
+    expect(await refusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
       /kiosk-3 claims to be kiosk 1, but its certificate says otherwise/,
     );
-    expect(await refusal(rogueClient(two, bundles[1], helloOf(2)))).toMatch(/kiosk 2 runs twice/);
+    expect(await refusal(rogueClient(two, bundles[1], makeHello(2)))).toMatch(/kiosk 2 runs twice/);
     expect(await refusal(rogueClient(two, bundles[0], { kiosk: 1 }))).toMatch(/the greeting of kiosk-1 could not be read/);
     expect(two.refusals).toHaveLength(3);
     expect(two.links).toEqual([]);
@@ -113,18 +113,18 @@ describe('strangers (S15)', () => {
   it('the certificate identifies the sender; another protocol version is refused before its hello is read', () => {
     const noneRevoked = () => false;
     const certificate = (name: unknown) => ({ subject: { CN: name } }) as PeerCertificate;
-    expect(admit(helloOf(2), helloOf(1), certificate('kiosk-1'), noneRevoked)).toEqual({ ok: true, hello: helloOf(1) });
+    expect(admit(makeHello(2), makeHello(1), certificate('kiosk-1'), noneRevoked)).toEqual({ ok: true, hello: makeHello(1) });
     for (const name of ['kiosk-3', 'kiosk-11', '', undefined, ['kiosk-1', 'kiosk-3']])
-      expect(admit(helloOf(2), helloOf(1), certificate(name), noneRevoked)).toMatchObject({ ok: false });
-    expect(admit(helloOf(2), helloOf(1), {} as PeerCertificate, noneRevoked)).toMatchObject({ ok: false });
-    for (const value of [null, undefined, 7, 'hello', [], { ...helloOf(1), kiosk: '1' }])
-      expect(admit(helloOf(2), value, certificate('kiosk-1'), noneRevoked)).toEqual({
+      expect(admit(makeHello(2), makeHello(1), certificate(name), noneRevoked)).toMatchObject({ ok: false });
+    expect(admit(makeHello(2), makeHello(1), {} as PeerCertificate, noneRevoked)).toMatchObject({ ok: false });
+    for (const value of [null, undefined, 7, 'hello', [], { ...makeHello(1), kiosk: '1' }])
+      expect(admit(makeHello(2), value, certificate('kiosk-1'), noneRevoked)).toEqual({
         ok: false,
-        sentence: 'the greeting of kiosk-1 could not be read',
+        message: 'the greeting of kiosk-1 could not be read',
       });
-    expect(admit(helloOf(2), { protocol: 9, shape: 'new' }, certificate('kiosk-1'), noneRevoked)).toEqual({
+    expect(admit(makeHello(2), { protocol: 9, shape: 'new' }, certificate('kiosk-1'), noneRevoked)).toEqual({
       ok: false,
-      sentence: `kiosk-1 speaks protocol version 9, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`,
+      message: `kiosk-1 speaks protocol version 9, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`,
     });
   });
 
@@ -154,7 +154,7 @@ describe('strangers (S15)', () => {
 describe('rogue peers (S34)', () => {
   it('no message can harm its receiver', async () => {
     const two = await shop.mesh(2, bundles[1]);
-    const rogue = rogueClient(two, bundles[0], helloOf(1));
+    const rogue = rogueClient(two, bundles[0], makeHello(1));
     await two.linked('+1');
     const crafted = { t: { toString: 1, valueOf: 1 } };
     for (const value of [null, undefined, 7, 'x', [], crafted, { t: 'accepted', slots: 'x' }, { t: 'accepted' }, Buffer.alloc(9)]) {
@@ -163,13 +163,13 @@ describe('rogue peers (S34)', () => {
     for (const t of ['from-the-future', 'from-the-future', '__proto__', 'constructor']) rogue.emit(MESSAGE_EVENT, { t });
     rogue.emit(MESSAGE_EVENT);
     rogue.emit('error', 'x');
-    rogue.emit(HELLO_EVENT, helloOf(3));
+    rogue.emit(HELLO_EVENT, makeHello(3));
     rogue.emit('message', request(3));
     rogue.emit(MESSAGE_EVENT, { ...request(2), kiosk: 3 }, () => undefined);
     await two.received(1);
     expect(two.messages).toEqual([request(2)]);
     expect(two.links).toEqual(['+1']);
-    const said = (words: string) => two.refusals.filter((sentence) => sentence.includes(words)).length;
+    const said = (words: string) => two.refusals.filter((message) => message.includes(words)).length;
     expect(said('"from-the-future" of kiosk 1, which this version does not know; kiosk 1 has version 0.1.0')).toBe(1);
     expect(said('ignored a malformed "accepted" message of kiosk 1: ballot')).toBe(1);
     expect(said('without a type')).toBe(1);
@@ -178,11 +178,11 @@ describe('rogue peers (S34)', () => {
 
   it('a broken frame ends the link and nothing else', async () => {
     const two = await shop.mesh(2, bundles[1]);
-    const rogue = rogueClient(two, bundles[0], helloOf(1));
+    const rogue = rogueClient(two, bundles[0], makeHello(1));
     await two.linked('+1');
     rogue.io.engine.write('2["m"');
     await two.linked('+1', '-1');
-    rogueClient(two, bundles[0], helloOf(1)).emit(MESSAGE_EVENT, request(1));
+    rogueClient(two, bundles[0], makeHello(1)).emit(MESSAGE_EVENT, request(1));
     await two.received(1);
     expect(two.links).toEqual(['+1', '-1', '+1']);
   });
@@ -190,8 +190,8 @@ describe('rogue peers (S34)', () => {
   it('a server that sends messages before its hello, or a wrong hello, is ignored', async () => {
     const port = await rogueServer(bundles[1], (socket) => {
       socket.emit(MESSAGE_EVENT, request(1));
-      socket.emit(HELLO_EVENT, helloOf(2));
-      socket.emit(HELLO_EVENT, helloOf(2));
+      socket.emit(HELLO_EVENT, makeHello(2));
+      socket.emit(HELLO_EVENT, makeHello(2));
       socket.emit(HELLO_EVENT, null);
       socket.emit(MESSAGE_EVENT, request(2));
     });
@@ -203,7 +203,7 @@ describe('rogue peers (S34)', () => {
   });
 
   it('a hello of another site never becomes a link', async () => {
-    const port = await rogueServer(bundles[1], (socket) => socket.emit(HELLO_EVENT, helloOf(2, { uid: 'uid99999' })));
+    const port = await rogueServer(bundles[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
     const one = await shop.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.refused(/refused a link: kiosk-2 belongs to site one \(uid uid99999\)/);
     expect(one.links).toEqual([]);
@@ -226,7 +226,7 @@ describe('refusals', () => {
     const told: string[] = [];
     let now = 0;
     const refusals = new Refusals(
-      (sentence) => told.push(sentence),
+      (message) => told.push(message),
       () => now,
     );
     for (let turn = 0; turn < 3; turn += 1) refusals.add('a');

@@ -5,7 +5,7 @@ import tls from 'node:tls';
 import { Manager } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createAuthority, createKioskCertificate } from '../site/authority';
-import { serialOf } from '../site/load';
+import { readSerial } from '../site/load';
 import { at, UID, Workshop } from './fixtures';
 import type { LinkRefusal, TlsFiles } from './index';
 import { CONNECT_TIMEOUT_MS, REMOVED_GRACE_MS, SILENCE_MS, STRANGERS_PER_ADDRESS } from './settings';
@@ -51,9 +51,9 @@ describe('certificates', () => {
         socket.destroy();
       });
     });
-    expect(shown).toBe(serialOf(newTwo.cert));
+    expect(shown).toBe(readSerial(newTwo.cert));
     // From here on only the new certificate is accepted, so the dialler must show it.
-    const strict = await shop.mesh(3, await make(3), { isRevoked: (serial) => serial === serialOf(one.cert) });
+    const strict = await shop.mesh(3, await make(3), { isRevoked: (serial) => serial === readSerial(one.cert) });
     dialer.mesh.setPeers([at(2, listener), at(3, strict)]);
     await dialer.linked('+3');
     dialer.mesh.relink();
@@ -64,13 +64,13 @@ describe('certificates', () => {
   });
 
   it('are refused by either side once they are revoked', async () => {
-    const isRevoked = (serial: string) => serial === serialOf(one.cert);
+    const isRevoked = (serial: string) => serial === readSerial(one.cert);
     const listener = await shop.mesh(2, two, { isRevoked });
     const dialer = await shop.mesh(1, one, { peers: [at(2, listener)] });
     await listener.refused(/the certificate of kiosk-1 is revoked/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
     const stolen = await shop.mesh(2, two);
-    const caller = await shop.mesh(1, await make(1), { peers: [at(2, stolen)], isRevoked: (serial) => serial === serialOf(two.cert) });
+    const caller = await shop.mesh(1, await make(1), { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
     await caller.refused(/the certificate of kiosk-2 is revoked/);
     for (const station of [dialer, stolen]) await station.refused(/told that it is revoked/);
     expect(caller.links).toEqual([]);
@@ -85,13 +85,13 @@ describe('a kiosk that is removed while it is linked', () => {
     const dialer = await shop.mesh(1, one, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
     const [here, there] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
-    refusal.now = { sentence: 'it was removed from the site at slot 9', removedFrom: 9 };
+    refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };
     const began = performance.now();
     const timer = setInterval(() => here.mesh.reconsider(), 50);
     await there.until(() => there.removed.includes(9));
     clearInterval(timer);
     expect(performance.now() - began).toBeGreaterThan(REMOVED_GRACE_MS - 100);
-    expect(here.refusals.some((sentence) => sentence.includes('it was removed from the site at slot 9'))).toBe(true);
+    expect(here.refusals.some((message) => message.includes('it was removed from the site at slot 9'))).toBe(true);
     expect(here.links.at(-1)).toMatch(/^-/);
     refusal.now = null;
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
@@ -100,7 +100,7 @@ describe('a kiosk that is removed while it is linked', () => {
 
 describe('another log of the site', () => {
   const later: LinkRefusal = {
-    sentence: 'kiosk 2 is of generation 2 of the site',
+    message: 'kiosk 2 is of generation 2 of the site',
     standing: { generation: 2, recovery: '9.2:b', openMs: null, soldMs: null, recoveries: [{ incarnation: 'incarnation2', ms: 5 }] },
   };
 
@@ -116,7 +116,7 @@ describe('another log of the site', () => {
 
   it('is ignored if the certificate of the kiosk is revoked', async () => {
     const stolen = await shop.mesh(2, two, { linkRefusal: () => ({ ...later, removedFrom: 9 }) });
-    const caller = await shop.mesh(1, one, { peers: [at(2, stolen)], isRevoked: (serial) => serial === serialOf(two.cert) });
+    const caller = await shop.mesh(1, one, { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
     await caller.refused(/it refused: kiosk 2 is of generation 2/);
     await stolen.refused(/refused a link: kiosk 2 is of generation 2/);
     expect([caller.later, caller.removed]).toEqual([[], []]);

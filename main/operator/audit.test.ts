@@ -303,7 +303,7 @@ describe('the last line of a backup', () => {
     const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
     expect(await writeExport(file, head, forged(), KEYS.privateKey)).toMatchObject({
       ok: false,
-      sentence: expect.stringMatching(/^slot 33: /),
+      message: expect.stringMatching(/^slot 33: /),
     });
     expect(await readFile(file)).toEqual(before);
     expect(await readdir(root)).toEqual(['season.export']);

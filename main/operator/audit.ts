@@ -2,8 +2,8 @@ import type { KeyObject } from 'node:crypto';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { plainMoney } from '../../shared/domain/money';
-import { englishOf } from '../../shared/i18n/messages';
-import { saidOfNote } from '../../shared/i18n/reserveText';
+import { toEnglish } from '../../shared/i18n/messages';
+import { describeNote } from '../../shared/i18n/reserveText';
 import { fromCaller } from '../site/folders';
 import { loadSite } from '../site/load';
 import type { Output } from '../site/program';
@@ -98,7 +98,7 @@ export async function runAudit(args: readonly string[], output: Output): Promise
   }
   const code = values['code-file'] === undefined ? null : await readCodeFile(fromCaller(values['code-file']), false);
   if (code?.ok === false) {
-    output.error(`${code.sentence}\n`);
+    output.error(`${code.message}\n`);
     return USAGE_ERROR;
   }
   const sources: Source[] = [];
@@ -117,7 +117,7 @@ export async function runAudit(args: readonly string[], output: Output): Promise
 
 async function readSite(file: string): Promise<AuditedSite | string> {
   const loaded = await loadSite(file);
-  return loaded.ok ? auditedSite(file, loaded.value.uid) : loaded.sentence;
+  return loaded.ok ? auditedSite(file, loaded.value.uid) : loaded.message;
 }
 
 /** Reads the histories in parallel, slot by slot. */
@@ -220,7 +220,7 @@ class Reader {
     }
     const { added, notes } = this.proof.addOffline(end.offline);
     this.offline = added;
-    this.notes.push(...notes.map((note) => englishOf(saidOfNote(note))));
+    this.notes.push(...notes.map((note) => toEnglish(describeNote(note))));
     for (const kiosk of this.proof.borrowers)
       if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
     const { totals } = this.proof;

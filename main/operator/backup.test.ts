@@ -5,7 +5,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { expectMode } from '../../shared/testing/platform';
-import { witnessFolder } from '../site/folders';
+import { highWaterMarkFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
 import { runSite } from '../site/program';
 import { Store } from '../storage';
@@ -86,7 +86,7 @@ describe('a backup', () => {
     );
     const restored = path.join(root, 'restored');
     expect(await said(runRestore, data, '1', '--site', site, '--data', restored, '--nothing-since')).toMatchObject({ status: 0 });
-    const store = await Store.open({ folder: restored, witnesses: witnessFolder(), kiosk: 1, uid: UID });
+    const store = await Store.open({ folder: restored, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
     const { snapshot, promised, records } = store.takeState();
     await store.close();
     // If the restore was killed half-way, this kiosk must not found a new site with others that have empty folders.
@@ -144,7 +144,8 @@ describe('offline sales', () => {
   const totals = async (source: string) => JSON.parse((await said(runAudit, source, '--site', site, '--json')).out);
   const restore = (source: string, ...more: string[]) =>
     said(runRestore, at(source), '1', '--site', site, '--data', at('restored'), ...more);
-  const open = (name: string, rejoin = false) => Store.open({ folder: at(name), witnesses: witnessFolder(), kiosk: 1, uid: UID, rejoin });
+  const open = (name: string, rejoin = false) =>
+    Store.open({ folder: at(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
   const ALL = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reported) => {

@@ -9,9 +9,9 @@ import { loadTicketKey } from '../site/ticketKeys';
 import { readArchive, SnapshotFolder } from '../storage';
 import { HistoryError, mayReplace, writeExport } from './exportFile';
 import { readOfflineSales } from './offlineSales';
-import { findPlace, kioskOf, type Place } from './place';
+import { findPlace, type Place, parseKioskId } from './place';
 import { readCodeFile, writeCodeFile } from './sealedFile';
-import { ownerOf } from './source';
+import { readOwner } from './source';
 
 const BACKUP_HELP = `${ownCommand('backup')} <kiosk_id> <file> [--code-file FILE] [--site FILE] [--data DIR]
 ${ownCommand('backup')} --new-code FILE
@@ -36,8 +36,8 @@ const USAGE_ERROR = 2;
 
 /** Runs `npm run backup -- ...`. @returns the exit status */
 export async function runBackup(args: readonly string[], output: Output): Promise<number> {
-  const fail = (status: number, sentence: string) => {
-    output.error(`${sentence}\n`);
+  const fail = (status: number, message: string) => {
+    output.error(`${message}\n`);
     return status;
   };
   let read: {
@@ -71,20 +71,20 @@ export async function runBackup(args: readonly string[], output: Output): Promis
     return WRITTEN;
   }
   const [word, file, ...more] = positionals;
-  const kiosk = kioskOf(word);
+  const kiosk = parseKioskId(word);
   if (kiosk === null || file === undefined || more.length > 0)
     return fail(USAGE_ERROR, `give the number of a kiosk and a file; see ${ownCommand('backup')} --help`);
   const place = await findPlace(kiosk, values);
-  if (!place.ok) return fail(NOT_WRITTEN, place.sentence);
-  const stranger = await whyNotOf(place.value);
+  if (!place.ok) return fail(NOT_WRITTEN, place.message);
+  const stranger = await findBackupProblem(place.value);
   if (stranger !== null) return fail(NOT_WRITTEN, stranger);
   const code = values['code-file'] === undefined ? null : await readCodeFile(fromCaller(values['code-file']), true);
-  if (code?.ok === false) return fail(NOT_WRITTEN, code.sentence);
+  if (code?.ok === false) return fail(NOT_WRITTEN, code.message);
   const { siteFile, site, data } = place.value;
   const key = await loadTicketKey(path.dirname(siteFile), kiosk, site.uid);
   const target = fromCaller(file);
   const offline = await readOfflineSales(data, site.uid);
-  if (!offline.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${offline.sentence}`);
+  if (!offline.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${offline.message}`);
   try {
     if (!(await mayReplace(target))) return fail(NOT_WRITTEN, `${target} exists and is not a backup: choose another name`);
     const head = { site: site.site, uid: site.uid, kiosk, version: APP_VERSION, at: Date.now() };
@@ -96,7 +96,7 @@ export async function runBackup(args: readonly string[], output: Output): Promis
       code?.value ?? null,
       offline.value,
     );
-    if (!written.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${written.sentence}`);
+    if (!written.ok) return fail(NOT_WRITTEN, `no backup of kiosk ${kiosk} was written: ${written.message}`);
     const { slots, hash, signature } = written.tail;
     output.out(`wrote ${target}: slots 1 to ${slots}, hash ${hash}${code === null ? '' : ', encrypted'}\n`);
     if (written.offline > 0) output.out(`it includes ${written.offline} offline sales that are not in the log yet\n`);
@@ -104,7 +104,7 @@ export async function runBackup(args: readonly string[], output: Output): Promis
       output.error(
         `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${ownCommand('backup')} --help\n`,
       );
-    if (signature === null) output.error(`it is NOT SIGNED: ${key.ok ? '' : key.sentence}\n`);
+    if (signature === null) output.error(`it is NOT SIGNED: ${key.ok ? '' : key.message}\n`);
     return WRITTEN;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
@@ -113,8 +113,8 @@ export async function runBackup(args: readonly string[], output: Output): Promis
 }
 
 /** Why the data folder is not this kiosk's; null if it is. */
-async function whyNotOf({ site, spec, data }: Place): Promise<string | null> {
-  const owner = await ownerOf(data);
+async function findBackupProblem({ site, spec, data }: Place): Promise<string | null> {
+  const owner = await readOwner(data);
   if (owner === null) return `${data} is not a kiosk's data folder: add --data DIR if kiosk ${spec.id} has its data elsewhere`;
   if (owner.uid === site.uid && owner.kiosk === spec.id) return null;
   return `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`;

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { sizeOf, writeDurably } from '../storage/files';
+import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { Proof } from './proof';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
@@ -73,7 +73,7 @@ export async function writeExport(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly ok: true; readonly tail: ExportTail; readonly offline: number } | { readonly ok: false; readonly sentence: string }> {
+): Promise<{ readonly ok: true; readonly tail: ExportTail; readonly offline: number } | { readonly ok: false; readonly message: string }> {
   const digest = createHash('sha256');
   const proof = new Proof();
   let tail: ExportTail | null = null;
@@ -107,14 +107,14 @@ export async function writeExport(
     return { ok: true, tail: tail!, offline: proof.unreported(offline).length };
   } catch (error) {
     packed.destroy();
-    if (error instanceof HistoryError) return { ok: false, sentence: error.message };
+    if (error instanceof HistoryError) return { ok: false, message: error.message };
     throw error;
   }
 }
 
 /** Reports whether a backup may take a file's place: the file is missing, empty, or begins like a backup. @throws the system's error */
 export async function mayReplace(file: string): Promise<boolean> {
-  if (!(await sizeOf(file)) || (await isSealed(file))) return true;
+  if (!(await fileSize(file)) || (await isSealed(file))) return true;
   const lines = linesOf(createReadStream(file));
   const first = await lines.next().catch(() => null);
   await lines.return(undefined);

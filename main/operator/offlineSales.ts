@@ -2,9 +2,9 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { REPORTED_MAX, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../../shared/log/values';
-import { type Loaded, refused } from '../site/load';
+import { type Result, refused } from '../site/load';
 import { LEDGER, readLedger } from '../storage/ledgerFile';
-import { ASIDE } from '../storage/quarantine';
+import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**
@@ -12,17 +12,17 @@ import { Ledger, Tickets } from '../tickets';
  * as far as they are intact. It changes nothing, and the kiosk may be running.
  * @returns a message if the current ledger is damaged, or if any ledger can't be read
  */
-export async function readOfflineSales(data: string, uid: string): Promise<Loaded<readonly ReserveSale[]>> {
+export async function readOfflineSales(data: string, uid: string): Promise<Result<readonly ReserveSale[]>> {
   const emptyLog = new Tickets();
   const sales = new Map<string, ReserveSale>();
   try {
-    const aside = (await readdir(path.join(data, ASIDE)).catch(nullIfMissing)) ?? [];
-    for (const folder of [...aside.map((name) => path.join(data, ASIDE, name)), data]) {
+    const aside = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
+    for (const folder of [...aside.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
       const file = path.join(folder, LEDGER);
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
       if (tail === 'damaged' && folder === data)
         return refused(
-          `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, ASIDE)}, where its intact part still counts`,
+          `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
       for (const sale of new Ledger(() => emptyLog, records).unreported()) sales.set(`${sale.sale} ${sale.secret}`, sale);

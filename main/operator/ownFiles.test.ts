@@ -3,7 +3,7 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/pr
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { witnessFolder } from '../site/folders';
+import { highWaterMarkFolder } from '../site/folders';
 import { runSite } from '../site/program';
 import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
@@ -58,7 +58,7 @@ describe('git add .', () => {
   it('takes nothing of a data folder, a backup, its code or a restored folder', async () => {
     await sell();
     expect([await backup('#1 [a].backup'), await run(runBackup, '--new-code', at('code')), await restore('restored')]).toEqual([0, 0, 0]);
-    await (await Store.open({ folder: at('data'), witnesses: witnessFolder(), kiosk: 1, uid: UID, rejoin: true })).close();
+    await (await Store.open({ folder: at('data'), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin: true })).close();
     await Promise.all([put('data/anything'), put('#1 a.backup'), put('src/code')]);
     expect(added()).toEqual(['#1 a.backup', 'src/code']);
   });

@@ -1,7 +1,7 @@
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { dataFolder, demoSiteFile, fromCaller } from '../site/folders';
-import { findKiosk, type Loaded, loadSite } from '../site/load';
+import { findKiosk, loadSite, type Result } from '../site/load';
 
 /** The kiosk that the operator's command is about. */
 export interface Place {
@@ -13,7 +13,7 @@ export interface Place {
 }
 
 /** Reads a kiosk's number from the command line; null if it is invalid. */
-export function kioskOf(word: string | undefined): KioskId | null {
+export function parseKioskId(word: string | undefined): KioskId | null {
   const kiosk = kioskIdSchema.safeParse(/^\d+$/.test(word ?? '') ? Number(word) : Number.NaN);
   return kiosk.success ? kiosk.data : null;
 }
@@ -22,7 +22,7 @@ export function kioskOf(word: string | undefined): KioskId | null {
 export async function findPlace(
   kiosk: KioskId,
   options: { readonly site?: string | undefined; readonly data?: string | undefined },
-): Promise<Loaded<Place>> {
+): Promise<Result<Place>> {
   const siteFile = options.site === undefined ? demoSiteFile() : fromCaller(options.site);
   const site = await loadSite(siteFile);
   if (!site.ok) return site;

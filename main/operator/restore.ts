@@ -2,16 +2,16 @@ import { readdir } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import type { Ballot } from '../../shared/ballot';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { commandsOf, type Member, type Recovery, type Value } from '../../shared/log/values';
+import { commandsIn, type Member, type Recovery, type Value } from '../../shared/log/values';
 import { recoveryAfter } from '../kiosk/splitBrainGuard';
-import { fromCaller, witnessFolder } from '../site/folders';
+import { fromCaller, highWaterMarkFolder } from '../site/folders';
 import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import { type Audited, audit, auditedSite, reportText } from './audit';
 import { planImports } from './offlineSales';
-import { findPlace, kioskOf } from './place';
+import { findPlace, parseKioskId } from './place';
 import { readCodeFile } from './sealedFile';
 import { openSource, type SourceEnd } from './source';
 
@@ -46,8 +46,8 @@ const BATCH = 1_000;
 
 /** Runs `npm run restore -- ...`. @returns the exit status */
 export async function runRestore(args: readonly string[], output: Output): Promise<number> {
-  const fail = (status: number, sentence: string) => {
-    output.error(`${sentence}\n`);
+  const fail = (status: number, message: string) => {
+    output.error(`${message}\n`);
     return status;
   };
   let read: {
@@ -73,7 +73,7 @@ export async function runRestore(args: readonly string[], output: Output): Promi
     return RESTORED;
   }
   const [backup, word, ...more] = positionals;
-  const kiosk = kioskOf(word);
+  const kiosk = parseKioskId(word);
   if (backup === undefined || kiosk === null || more.length > 0)
     return fail(USAGE_ERROR, `give a backup and the number of the kiosk to restore; see ${ownCommand('restore')} --help`);
   const soldUpTo = new Map<string, number>();
@@ -83,7 +83,7 @@ export async function runRestore(args: readonly string[], output: Output): Promi
     soldUpTo.set(event, Number(number));
   }
   const place = await findPlace(kiosk, values);
-  if (!place.ok) return fail(NOT_RESTORED, place.sentence);
+  if (!place.ok) return fail(NOT_RESTORED, place.message);
   const { siteFile, site, spec, data } = place.value;
   if ((await readdir(data).catch(() => [])).some((name) => !NOT_DATA.includes(name)))
     return fail(
@@ -92,7 +92,7 @@ export async function runRestore(args: readonly string[], output: Output): Promi
     );
 
   const code = values['code-file'] === undefined ? null : await readCodeFile(fromCaller(values['code-file']), false);
-  if (code?.ok === false) return fail(NOT_RESTORED, code.sentence);
+  if (code?.ok === false) return fail(NOT_RESTORED, code.message);
   const source = await openSource(fromCaller(backup), code?.value ?? null);
   if (typeof source === 'string') return fail(NOT_RESTORED, source);
   const [proved] = await audit([source], await auditedSite(siteFile, site.uid));
@@ -156,7 +156,7 @@ interface Restoration {
 /** Writes a data folder: the history, its state, and a recovery entry that makes this kiosk, as a new incarnation, the only member. */
 async function write({ data, uid, self, entries, seen }: Restoration): Promise<{ generation: number; slots: number; outOfSale: string }> {
   // If this is interrupted, the folder must not be used to found a new site. `rejoin` makes sure of that.
-  const store = await Store.open({ folder: data, witnesses: witnessFolder(), kiosk: self.kiosk, uid, rejoin: true });
+  const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.kiosk, uid, rejoin: true });
   try {
     const tickets = new Tickets();
     let round = 0;
@@ -167,7 +167,7 @@ async function write({ data, uid, self, entries, seen }: Restoration): Promise<{
       const entry = next.value;
       tickets.apply(entry.slot, entry.value);
       round = Math.max(round, entry.ballot.round);
-      soldAt = commandsOf(entry.value).at(-1)?.at ?? soldAt;
+      soldAt = commandsIn(entry.value).at(-1)?.at ?? soldAt;
       batch.push(entry);
       if (batch.length < BATCH) continue;
       await store.archive.append(batch);

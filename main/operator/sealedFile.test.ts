@@ -121,8 +121,8 @@ describe('a code file', () => {
     expect(await writeCodeFile(file)).toContain('already');
     expect(await readCodeFile(file, true)).toMatchObject({ ok: true, value: expect.stringMatching(/^(\w{5}-){3}\w{5}$/) });
     await writeFile(file, 'season 2026\n');
-    expect(await readCodeFile(file, true)).toMatchObject({ ok: false, sentence: expect.stringContaining('too short') });
+    expect(await readCodeFile(file, true)).toMatchObject({ ok: false, message: expect.stringContaining('too short') });
     expect(await readCodeFile(file, false)).toMatchObject({ ok: true });
-    expect(await readCodeFile(`${file}.gone`, false)).toMatchObject({ ok: false, sentence: expect.stringContaining('ENOENT') });
+    expect(await readCodeFile(`${file}.gone`, false)).toMatchObject({ ok: false, message: expect.stringContaining('ENOENT') });
   });
 });

@@ -3,10 +3,10 @@ import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { Transform, type TransformCallback } from 'node:stream';
 import { z } from 'zod';
-import { type Loaded, refused } from '../site/load';
+import { type Result, refused } from '../site/load';
 import { ownCommand } from '../site/remedies';
-import { CIPHER, COST, COST_MAX, isLongCode, keyOf, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
-import { createDurably, sizeOf } from '../storage/files';
+import { CIPHER, COST, COST_MAX, deriveKey, isLongCode, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
+import { createDurably, fileSize } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 
 /**
@@ -31,7 +31,7 @@ const NONCE_BYTES = 12;
 /** Why an encrypted file can't be read. */
 export class SealError extends Error {}
 
-function nonceOf(place: number, last: boolean): Buffer {
+function deriveNonce(place: number, last: boolean): Buffer {
   const nonce = Buffer.alloc(NONCE_BYTES);
   nonce.writeUInt8(last ? 1 : 0, 0);
   nonce.writeBigUInt64BE(BigInt(place), NONCE_BYTES - 8);
@@ -42,11 +42,11 @@ function nonceOf(place: number, last: boolean): Buffer {
 export async function sealing(code: string): Promise<Transform> {
   const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: COST, salt: randomBytes(SALT_BYTES).toString('hex') };
   const line = `${JSON.stringify(head)}\n`;
-  const key = await keyOf(code, head.salt, head.cost);
+  const key = await deriveKey(code, head.salt, head.cost);
   let held = Buffer.alloc(0);
   let place = 0;
   const sealed = (piece: Buffer, last: boolean): Buffer => {
-    const cipher = createCipheriv(CIPHER, key, nonceOf(place, last)).setAAD(Buffer.from(line));
+    const cipher = createCipheriv(CIPHER, key, deriveNonce(place, last)).setAAD(Buffer.from(line));
     place += 1;
     return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   };
@@ -90,7 +90,7 @@ export async function* unsealed(file: string, code: string): AsyncGenerator<Buff
     if (key === null || end < 0) throw new SealError(`${file} is cut short`);
     const first = place === 0;
     try {
-      const decipher = createDecipheriv(CIPHER, key, nonceOf(place, last), { authTagLength: TAG_BYTES })
+      const decipher = createDecipheriv(CIPHER, key, deriveNonce(place, last), { authTagLength: TAG_BYTES })
         .setAAD(Buffer.from(line))
         .setAuthTag(sealed.subarray(end));
       place += 1;
@@ -111,7 +111,7 @@ export async function* unsealed(file: string, code: string): AsyncGenerator<Buff
       line = held.toString('latin1', 0, end);
       const head = readHead(line);
       if (head === null) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
-      key = await keyOf(code, head.salt, head.cost);
+      key = await deriveKey(code, head.salt, head.cost);
       held = held.subarray(end);
     }
     while (held.length > PIECE_BYTES + TAG_BYTES) {
@@ -131,7 +131,7 @@ function readHead(line: string): Head | null {
 }
 
 /** Reads the code in a file's first line. @param sealing refuse a short code, because it will be used to encrypt */
-export async function readCodeFile(file: string, sealing: boolean): Promise<Loaded<string>> {
+export async function readCodeFile(file: string, sealing: boolean): Promise<Result<string>> {
   let text: string;
   try {
     text = await readFile(file, 'utf8');
@@ -149,7 +149,7 @@ export async function readCodeFile(file: string, sealing: boolean): Promise<Load
 /** Writes a new code to a new file that only its owner can read. @returns null, or why not */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
-    if ((await sizeOf(file)) === null) await ignoreFileInGit(file);
+    if ((await fileSize(file)) === null) await ignoreFileInGit(file);
     await createDurably(file, `${newCode()}\n`);
     return null;
   } catch (error) {

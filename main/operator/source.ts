@@ -38,7 +38,7 @@ export async function openSource(given: string, code: string | null = null): Pro
     const { head, entries } = opened;
     return { name: given, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries };
   }
-  const owner = await ownerOf(given);
+  const owner = await readOwner(given);
   if (owner === null)
     return `${given} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`;
   let snapshot: Source['snapshot'];
@@ -51,7 +51,7 @@ export async function openSource(given: string, code: string | null = null): Pro
 }
 
 /** The owner of a data folder; null if it is none. */
-export async function ownerOf(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
+export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
   try {
     const marker = JSON.parse(await readFile(path.join(data, 'journal.exists'), 'utf8')) as { uid?: unknown; kiosk?: unknown };
     return typeof marker.uid === 'string' && typeof marker.kiosk === 'number' ? { uid: marker.uid, kiosk: marker.kiosk } : null;
@@ -65,7 +65,7 @@ async function* folderEntries(data: string, uid: string): AsyncGenerator<unknown
   switch (end.kind) {
     case 'end': {
       const offline = await readOfflineSales(data, uid);
-      return offline.ok ? { kind: 'whole', tail: null, offline: offline.value } : { kind: 'broken', what: offline.sentence };
+      return offline.ok ? { kind: 'whole', tail: null, offline: offline.value } : { kind: 'broken', what: offline.message };
     }
     case 'gap':
       return {

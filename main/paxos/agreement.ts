@@ -77,7 +77,7 @@ export class Agreement {
       if (!agrees) differing.set(state, (differing.get(state) ?? new Set()).add(voter));
       else if (slot >= from) agreeing.add(voter);
     }
-    for (const side of differing.values()) if (rules.quorum(voters, side)) return { kind: 'wrong', why: this.sentence() };
+    for (const side of differing.values()) if (rules.quorum(voters, side)) return { kind: 'wrong', why: this.message() };
     const by = voters.filter((member) => this.opinions.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
     if (rules.quorum(voters, agreeing) || by.length === 0 || !isMember(voters, config.self)) return null;
     this.contradictedAt ??= now;
@@ -85,7 +85,7 @@ export class Agreement {
     return now - this.contradictedAt < CONTRADICTION_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
   }
 
-  private sentence(): string {
+  private message(): string {
     const { slot, hash } = this.election.hash ?? { slot: 0, hash: 'none' };
     return `kiosk ${this.core.config.self.kiosk} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
   }

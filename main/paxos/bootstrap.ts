@@ -1,6 +1,6 @@
 import type { FoundingWait } from '../../shared/api/service';
 import { canonicalJson } from '../../shared/hash';
-import { type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Identity, Millis } from './inputs';
@@ -16,7 +16,7 @@ export class Founding {
   private readonly signatures = new Map<KioskId, string>();
   private sentAt: Millis = Number.NEGATIVE_INFINITY;
   /** Why the signature of a kiosk does not fit, by kiosk. */
-  private readonly disagreements = new Map<KioskId, Said>();
+  private readonly disagreements = new Map<KioskId, LocalizedMessage>();
 
   constructor(
     private readonly core: Core,
@@ -73,11 +73,11 @@ export class Founding {
     if (!this.core.founded && this.core.signed !== null) this.tell(kiosk);
   }
 
-  private disagreement(kiosk: KioskId, founding: FoundingValue, mine: Member | undefined): Said | null {
+  private disagreement(kiosk: KioskId, founding: FoundingValue, mine: Member | undefined): LocalizedMessage | null {
     const { core } = this;
-    if (founding.uid !== core.config.uid) return said('founder_of_other_site', kiosk);
+    if (founding.uid !== core.config.uid) return localized('founder_of_other_site', kiosk);
     if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) {
-      return said('founder_of_earlier_data', kiosk);
+      return localized('founder_of_earlier_data', kiosk);
     }
     if (core.signed === null || canonicalJson(core.signed) === canonicalJson(founding)) return null;
     return describeDifference(kiosk, core.signed, founding);
@@ -129,10 +129,10 @@ function foundingBallot(founding: FoundingValue): Ballot {
   return { round: 0, priority: 0, kiosk: first.kiosk, incarnation: first.incarnation };
 }
 
-function describeDifference(kiosk: KioskId, mine: FoundingValue, theirs: FoundingValue): Said {
+function describeDifference(kiosk: KioskId, mine: FoundingValue, theirs: FoundingValue): LocalizedMessage {
   if (canonicalJson(mine.events) !== canonicalJson(theirs.events)) {
-    return said('founder_with_other_events', kiosk);
+    return localized('founder_with_other_events', kiosk);
   }
-  if (canonicalJson(mine.locality) !== canonicalJson(theirs.locality)) return said('founder_with_other_locality', kiosk);
-  return said('founder_with_other_list', kiosk);
+  if (canonicalJson(mine.locality) !== canonicalJson(theirs.locality)) return localized('founder_with_other_locality', kiosk);
+  return localized('founder_with_other_list', kiosk);
 }

@@ -44,7 +44,7 @@ export class CatchUp {
     const { asked, core } = this;
     if (this.snapshots.busy) return;
     if (asked !== null) {
-      if (!this.pace.isLate(core.now - asked.at, this.election.answerMs(asked.kiosk))) return;
+      if (!this.pace.isLate(core.now - asked.at, this.election.responseMs(asked.kiosk))) return;
       this.pace.failed();
     }
     this.asked = { kiosk, at: core.now };
@@ -65,7 +65,7 @@ export class CatchUp {
   onPage(from: Identity, message: Extract<Message, { t: 'log-page' }>): void {
     const { core } = this;
     if (core.frozen || !this.isOfThisLog(message)) return;
-    if (this.asked?.kiosk === from.kiosk) this.pace.arrived(core.now - this.asked.at, this.election.answerMs(from.kiosk));
+    if (this.asked?.kiosk === from.kiosk) this.pace.arrived(core.now - this.asked.at, this.election.responseMs(from.kiosk));
     if (message.base !== undefined && message.base > core.log.chosen) {
       this.asked = null;
       this.snapshots.start(from.kiosk);

@@ -18,7 +18,7 @@ type Plan = ConfigurationEntry | readonly ChangeCommand[];
 /** The membership commands that wait at the leader. */
 export interface WaitingChanges {
   /** Waiting additions of this kiosk. */
-  additionsOf(kiosk: KioskId): readonly ChangeCommand[];
+  pendingAdditions(kiosk: KioskId): readonly ChangeCommand[];
   /** A cancel of this request is proposed and not yet applied. */
   isBeingCancelled(id: RequestId): boolean;
 }
@@ -84,7 +84,7 @@ export function planChange(
 
 /** Removing a kiosk that is not a member cancels its waiting additions, wherever they were requested. */
 function withdrawal(core: Core, leadership: Leadership, waiting: WaitingChanges, command: ChangeCommand): Plan | null {
-  const additions = waiting.additionsOf(command.change.kiosk);
+  const additions = waiting.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
   const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
   return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' as const })), { ...command, outcome }];

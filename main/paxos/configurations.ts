@@ -79,7 +79,7 @@ export class Configurations {
    * The slot from which a former member is excluded from the site, in any incarnation; null if it is not. A stolen kiosk still has
    * its certificate after its data were deleted.
    */
-  shutOutFrom(kiosk: KioskId): Slot | null {
+  fencedFrom(kiosk: KioskId): Slot | null {
     const has = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
     const last = this.list.findLastIndex(has);
     if (last === -1 || last === this.list.length - 1) return null;

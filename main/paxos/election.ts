@@ -154,7 +154,7 @@ export class Election {
   }
 
   /** Limits the rounds on their way on a slow network: after a lost packet TCP sends very little until it is acknowledged. */
-  private heartbeatMsOf(neighbour: Neighbour): Millis {
+  private heartbeatIntervalMs(neighbour: Neighbour): Millis {
     return Math.max(this.heartbeatMs, neighbour.trip.usualMs / ROUNDS_UNDER_WAY);
   }
 
@@ -179,7 +179,7 @@ export class Election {
   }
 
   private suspectMs(neighbour: Neighbour): Millis {
-    return Math.max(SUSPECT_MS, 2 * neighbour.trip.usualMs + SUSPECT_ROUNDS * this.heartbeatMsOf(neighbour));
+    return Math.max(SUSPECT_MS, 2 * neighbour.trip.usualMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour));
   }
 
   private reachedUntil(neighbour: Neighbour): Millis {
@@ -187,11 +187,11 @@ export class Election {
   }
 
   private reachMs(neighbour: Neighbour): Millis {
-    return Math.max(REACH_MS, 2 * neighbour.trip.usualMs + REACH_ROUNDS * this.heartbeatMsOf(neighbour));
+    return Math.max(REACH_MS, 2 * neighbour.trip.usualMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour));
   }
 
   /** The time in which a peer almost always answers; without an argument, the slowest linked peer. */
-  answerMs(kiosk?: KioskId): Millis {
+  responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longest = 0;
     for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.trip.usualMs);
@@ -276,7 +276,7 @@ export class Election {
     for (const [round, { at }] of this.rounds) if (this.core.now - at > TRIP_MAX_MS) this.rounds.delete(round);
     const status = this.status();
     for (const [kiosk, neighbour] of this.neighbours) {
-      if (isRoutine && this.core.now - neighbour.askedAt < this.heartbeatMsOf(neighbour)) continue;
+      if (isRoutine && this.core.now - neighbour.askedAt < this.heartbeatIntervalMs(neighbour)) continue;
       neighbour.askedAt = this.core.now;
       this.core.out.send(kiosk, { t: 'ping', round: this.round, status });
     }
@@ -377,12 +377,12 @@ export class Election {
       else if (!this.missed(neighbour)) waitingFor += 1;
     }
     // Earlier answers are out of date: wait for this round, but not for dead peers.
-    if (waitingFor > 0 && this.core.now - this.discontentAt < Math.max(HEARTBEAT_MS, this.answerMs())) return false;
+    if (waitingFor > 0 && this.core.now - this.discontentAt < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const heard = answered.filter((neighbour) => this.reaches(neighbour));
     if (heard.some((neighbour) => neighbour.status?.content === true)) return false;
     const voters = new Set([voterKey(this.core.config.self), ...heard.map((neighbour) => voterKey(neighbour.peer))]);
     if (!this.core.rules.quorum(this.core.voters, voters)) return false;
-    return this.core.now - this.discontentAt >= this.rank(heard) * Math.max(DEFER_MS, this.answerMs());
+    return this.core.now - this.discontentAt >= this.rank(heard) * Math.max(DEFER_MS, this.responseMs());
   }
 
   /** How many of these kiosks could take over and go first: with a right clock, then by priority, then by lower id. */

@@ -1,7 +1,7 @@
 import type { FoundingWait } from '../../shared/api/service';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec, Locality } from '../../shared/domain/site';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { HeldBack } from '../../shared/log/values';
 import type { Remembered } from './durable';
@@ -140,11 +140,11 @@ export interface Ready {
    * Commands that have just left this kiosk or entered its journal. They may take effect from now on, so the answer `no_majority`
    * is no longer possible.
    */
-  readonly departed: readonly RequestId[];
+  readonly inFlight: readonly RequestId[];
   /** A snapshot to install: save it, restore the application from it, then report `installed`. */
   readonly install: Snapshot | null;
   /** This kiosk has lost votes and must not vote again; says why. */
-  readonly amnesia: Said | null;
+  readonly amnesia: LocalizedMessage | null;
   /** A majority has a different state: this kiosk must stop and not use its data again; says why. */
   readonly contradicted: string | null;
 }

@@ -1,7 +1,7 @@
 import { compareBallots, sameBallot } from '../../shared/ballot';
 import { ALPHA } from '../../shared/constants';
 import { invariant } from '../../shared/invariant';
-import { commandsOf, NO_OP } from '../../shared/log/values';
+import { commandsIn, NO_OP } from '../../shared/log/values';
 import type { Configuration } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -128,12 +128,12 @@ export class Leadership {
 
   /** This request is proposed and not yet applied. */
   carries(requestId: string): boolean {
-    return this.someProposed((value) => commandsOf(value).some((command) => command.requestId === requestId));
+    return this.someProposed((value) => commandsIn(value).some((command) => command.requestId === requestId));
   }
 
   /** A cancel of this request is proposed and not yet applied. */
   cancels(requestId: string): boolean {
-    return this.someProposed((value) => commandsOf(value).some((command) => this.core.config.cancels(command) === requestId));
+    return this.someProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
   }
 
   /** An entry of this kind is proposed and not yet applied. */
@@ -208,7 +208,7 @@ export class Leadership {
 
   tick(): void {
     const { now } = this.core;
-    const resendMs = Math.max(RESEND_MS, this.election.answerMs());
+    const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
     // Announce what was chosen by the last tick. Under load an Accept has done so already.
     for (const { peer } of this.election.all())
@@ -225,7 +225,7 @@ export class Leadership {
 
   /** The campaign takes too long and should start again with a higher round. */
   get stuck(): boolean {
-    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_MS + 4 * this.election.answerMs();
+    return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_MS + 4 * this.election.responseMs();
   }
 
   /** Proposes everything possible now. Runs after every input. */
@@ -277,7 +277,7 @@ export class Leadership {
     const { successor, core } = this;
     if (successor === null) return;
     if (successor.askedAt !== null) {
-      if (core.now - successor.askedAt > HAND_OVER_MS + 2 * this.election.answerMs(successor.kiosk)) this.successor = null;
+      if (core.now - successor.askedAt > HAND_OVER_MS + 2 * this.election.responseMs(successor.kiosk)) this.successor = null;
       return;
     }
     if (!this.idle || core.log.chosen + 1 < this.nextSlot) return;
@@ -391,7 +391,7 @@ export class Leadership {
       this.heldLsn = this.core.write({ t: 'chosen', slot: chosen });
       this.core.chosenHeld = chosen;
     }
-    if (this.core.now - this.holdAt < Math.max(RESEND_MS, this.election.answerMs())) return;
+    if (this.core.now - this.holdAt < Math.max(RESEND_MS, this.election.responseMs())) return;
     this.holdAt = this.core.now;
     for (const member of newest.members) {
       if (!this.held.has(voterKey(member))) this.toMember(member, { t: 'hold', ballot: this.ballot, slot: chosen });

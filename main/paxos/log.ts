@@ -1,7 +1,7 @@
 import { sameBallot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import { type MembershipEntry, membershipOf } from '../../shared/log/snapshot';
+import { type MembershipEntry, toMembershipEntry } from '../../shared/log/snapshot';
 import { Configurations } from './configurations';
 import type { Ballot, Entry, Slot, Value } from './types';
 
@@ -81,7 +81,7 @@ export class Log {
     }
     do {
       this.prefix += 1;
-      const membership = membershipOf(this.prefix, this.get(this.prefix)!.value, this.configurations.newest);
+      const membership = toMembershipEntry(this.prefix, this.get(this.prefix)!.value, this.configurations.newest);
       if (membership !== null) this.configurations.learn(membership);
     } while (this.chosenBeyond.delete(this.prefix + 1));
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { Outbox } from './outbox';
 import type { Snapshot } from './types';
 
@@ -13,19 +13,19 @@ it.each<[string, (out: Outbox) => void, object]>([
     { messages: [{ to: 2, message: { t: 'read', id: 'r', hops: 0 }, after: 0 }] },
   ],
   ['a confirmed read', (out) => out.readReady('r', 3), { reads: [{ id: 'r', index: 3 }] }],
-  ['a departure', (out) => out.depart('b'), { departed: ['b'] }],
+  ['a departure', (out) => out.depart('b'), { inFlight: ['b'] }],
   ['a snapshot', (out) => out.install(SNAPSHOT), { install: SNAPSHOT }],
-  ['what was forgotten', (out) => out.reportAmnesia(said('foreign_page')), { amnesia: said('foreign_page') }],
+  ['what was forgotten', (out) => out.reportAmnesia(localized('foreign_page')), { amnesia: localized('foreign_page') }],
   ['another state', (out) => out.reportContradiction('two values'), { contradicted: 'two values' }],
 ])('%s is handed out though there is nothing else', (_, fill, expected) => {
-  const nothing = { writes: [], messages: [], committed: [], reads: [], departed: [], install: null, amnesia: null, contradicted: null };
+  const nothing = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, contradicted: null };
   const out = new Outbox();
   expect(out.take([])).toEqual(nothing);
   fill(out);
   expect(out.take([])).toEqual({ ...nothing, ...expected });
   const { amnesia, contradicted, ...rest } = out.take([]);
   // A fault stays set. Everything else is returned once.
-  expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], departed: [], install: null });
+  expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null });
   expect([amnesia, contradicted]).toEqual([
     (expected as { amnesia?: object }).amnesia ?? null,
     (expected as { contradicted?: string }).contradicted ?? null,

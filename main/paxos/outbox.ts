@@ -1,4 +1,4 @@
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Envelope, Lsn, Millis, Ready, WriteRequest } from './inputs';
 import type { JournalRecord, KioskId, Message, RequestId, Slot, Snapshot } from './types';
 
@@ -8,9 +8,9 @@ export class Outbox {
   private deferred: JournalRecord[] = [];
   private messages: Envelope[] = [];
   private reads: { id: RequestId; index: Slot }[] = [];
-  private departed: RequestId[] = [];
+  private inFlight: RequestId[] = [];
   private snapshot: Snapshot | null = null;
-  private lostVotes: Said | null = null;
+  private lostVotes: LocalizedMessage | null = null;
   private contradiction: string | null = null;
   /** The writes that are not durable yet. Those of one moment share an item, which has the last record. */
   private readonly unfinished: { lsn: Lsn; readonly at: Millis }[] = [];
@@ -80,14 +80,14 @@ export class Outbox {
   }
 
   depart(id: RequestId): void {
-    this.departed.push(id);
+    this.inFlight.push(id);
   }
 
   install(snapshot: Snapshot): void {
     this.snapshot = snapshot;
   }
 
-  reportAmnesia(reason: Said): void {
+  reportAmnesia(reason: LocalizedMessage): void {
     this.lostVotes ??= reason;
   }
 
@@ -101,7 +101,7 @@ export class Outbox {
       messages: this.messages,
       committed,
       reads: this.reads,
-      departed: this.departed,
+      inFlight: this.inFlight,
       install: this.snapshot,
       amnesia: this.lostVotes,
       contradicted: this.contradiction,
@@ -110,7 +110,7 @@ export class Outbox {
     this.writes = [];
     this.messages = [];
     this.reads = [];
-    this.departed = [];
+    this.inFlight = [];
     return ready;
   }
 }

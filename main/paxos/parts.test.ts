@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { ALPHA, PAGE_BYTES } from '../../shared/constants';
-import { membershipOf } from '../../shared/log/snapshot';
+import { toMembershipEntry } from '../../shared/log/snapshot';
 import { NO_OP } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
 import { Agreement } from './agreement';
@@ -139,7 +139,7 @@ describe('a state hash that differs from that of a peer', () => {
 });
 
 function learn(configurations: Configurations, slot: number, value: Value): void {
-  const membership = membershipOf(slot, value, configurations.newest);
+  const membership = toMembershipEntry(slot, value, configurations.newest);
   if (membership !== null) configurations.learn(membership);
 }
 

@@ -1,5 +1,5 @@
 import { invariant } from '../../shared/invariant';
-import { commandsOf, type HeldBack, NO_OP, type Recovery, type Value } from '../../shared/log/values';
+import { commandsIn, type HeldBack, NO_OP, type Recovery, type Value } from '../../shared/log/values';
 import type { Core } from './core';
 import { sameIdentity } from './quorum';
 import type { Slot } from './types';
@@ -51,7 +51,7 @@ export function rememberUnanswered(core: Core): void {
   for (let slot = log.chosen + 1; slot <= log.last; slot += 1) {
     const held = log.get(slot);
     if (held === undefined || !sameIdentity(held.ballot, config.self)) continue;
-    for (const command of commandsOf(held.value)) {
+    for (const command of commandsIn(held.value)) {
       unanswered.add(command.requestId);
       if (command.kiosk !== config.self.kiosk || pending.has(command.requestId)) continue;
       pending.set(command.requestId, command);

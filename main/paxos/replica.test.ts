@@ -189,7 +189,7 @@ describe('a replica', () => {
     site.now += 10_000;
     site.step(1, { type: 'tick' });
     site.step(1, { type: 'message', from: member(2), message: { ...message, t: 'pong' } as Message });
-    expect(site.replicas.get(1)!.answerMs(2)).toBe(0);
+    expect(site.replicas.get(1)!.responseMs(2)).toBe(0);
   });
 
   it('sends long entries in pages, and marks a promise that continues', () => {
@@ -229,7 +229,7 @@ describe('a replica', () => {
       wait(round % 2 === 0 ? 25 : 300);
       site.step(1, { type: 'message', from: member(2), message: { ...message, t: 'pong' } as Message });
     }
-    expect(site.replicas.get(1)!.answerMs(2)).toBeGreaterThan(300);
+    expect(site.replicas.get(1)!.responseMs(2)).toBeGreaterThan(300);
   });
 
   it('leads again without touching a slot that was chosen early, and does not resend one that it learned by a page', () => {

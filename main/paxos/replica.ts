@@ -1,9 +1,9 @@
 import { compareBallots, sameBallot } from '../../shared/ballot';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { PersistedState } from '../../shared/log/journal';
 import type { MembershipEntry } from '../../shared/log/snapshot';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import { Acceptor } from './acceptor';
 import { Agreement } from './agreement';
 import { Founding } from './bootstrap';
@@ -21,7 +21,7 @@ import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
 import { MEMORY_MS, QUIET_TICK_MS, TICK_MS } from './timing';
 import type { Ballot, Command, KioskId, Message, RequestId, Slot, Snapshot } from './types';
-import { viewOf } from './view';
+import { buildView } from './view';
 import { WorkQueue } from './workQueue';
 
 /** Entries given to the application at a time, so that a long replay does not block everything else. */
@@ -90,7 +90,7 @@ export class Replica {
       const held = this.core.log.get(this.takenTo);
       invariant(held !== undefined, `chosen slot ${this.takenTo} is not held`);
       committed.push({ slot: this.takenTo, ballot: held.ballot, value: held.value });
-      for (const command of commandsOf(held.value)) {
+      for (const command of commandsIn(held.value)) {
         this.routing.applied(command.requestId);
         this.work.applied(command);
         // Whatever the result, the cancelled request has its outcome now.
@@ -117,8 +117,8 @@ export class Replica {
   }
 
   /** The time in which a peer almost always answers a small message; 0 if unknown. */
-  answerMs(kiosk: KioskId): Millis {
-    return this.election.answerMs(kiosk);
+  responseMs(kiosk: KioskId): Millis {
+    return this.election.responseMs(kiosk);
   }
 
   /** The time that the site agrees on, in ms since 1970. */
@@ -142,7 +142,7 @@ export class Replica {
 
   view(now: Millis): ReplicaView {
     const { core, election, founding, catchUp, leadership, selling } = this;
-    return viewOf({ core, election, founding, catchUp, leadership }, selling, now);
+    return buildView({ core, election, founding, catchUp, leadership }, selling, now);
   }
 
   private handle(input: Input): void {
@@ -452,7 +452,7 @@ export class Replica {
     const has = this.met.has(peer.kiosk) ? { ballot: core.promised, slot: Math.max(core.found.slot, core.lastVoted) } : core.found;
     this.met.add(peer.kiosk);
     if (remembers !== null && (compareBallots(remembers.ballot, has.ballot) > 0 || remembers.slot > has.slot)) {
-      core.out.reportAmnesia(said('disk_forgot', peer.kiosk, remembers.ballot.round, remembers.slot, has.ballot.round, has.slot));
+      core.out.reportAmnesia(localized('disk_forgot', peer.kiosk, remembers.ballot.round, remembers.slot, has.ballot.round, has.slot));
       return;
     }
     election.connected(peer);
@@ -488,9 +488,9 @@ export class Replica {
    * The slot from which a kiosk is excluded from the site, in this incarnation or altogether; null if it is not. Null also until
    * its removal is in force, since its vote may be needed for that.
    */
-  shutOutFrom(identity: Identity): Slot | null {
+  fencedFrom(identity: Identity): Slot | null {
     const { configurations, chosen } = this.core.log;
-    const from = configurations.removedFrom(identity) ?? configurations.shutOutFrom(identity.kiosk);
+    const from = configurations.removedFrom(identity) ?? configurations.fencedFrom(identity.kiosk);
     return from !== null && chosen >= from ? from : null;
   }
 

@@ -1,4 +1,4 @@
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -17,7 +17,7 @@ interface Waiting {
   sentAt: Millis;
   /** Time until it is sent again. */
   retryMs: Millis;
-  departed: boolean;
+  inFlight: boolean;
 }
 
 /**
@@ -28,7 +28,7 @@ export class Routing {
   private readonly commands = new Map<RequestId, Waiting>();
   /** Commands that were not sent yet. */
   private fresh: Waiting[] = [];
-  private reviewedAt: Millis = Number.NEGATIVE_INFINITY;
+  private tickedAt: Millis = Number.NEGATIVE_INFINITY;
   private readonly reads = new Map<RequestId, Pick<Waiting, 'sentAt' | 'retryMs'>>();
   private readonly relayed = new Map<RequestId, KioskId>();
   /** The last recipient. A new one gets everything at once. */
@@ -53,14 +53,14 @@ export class Routing {
     const { config, log, pending } = this.core;
     const ended = new Set<RequestId>();
     for (const { value } of log.range(log.base + 1, log.chosen)) {
-      for (const command of commandsOf(value)) {
+      for (const command of commandsIn(value)) {
         ended.add(command.requestId);
         const cancelled = config.cancels(command);
         if (cancelled !== null) ended.add(cancelled);
       }
     }
     for (const { value } of log.range(log.chosen + 1, log.last)) {
-      for (const command of commandsOf(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
+      for (const command of commandsIn(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
     }
     for (const [id, command] of pending) if (ended.has(id) || config.isAnswered(command)) pending.delete(id);
   }
@@ -72,8 +72,8 @@ export class Routing {
     if (this.core.config.cancels(command) !== null) this.remember(command);
   }
 
-  private add(command: Command, departed: boolean): void {
-    const waiting: Waiting = { command, ...UNSENT, departed };
+  private add(command: Command, inFlight: boolean): void {
+    const waiting: Waiting = { command, ...UNSENT, inFlight };
     this.commands.set(command.requestId, waiting);
     this.fresh.push(waiting);
   }
@@ -183,12 +183,12 @@ export class Routing {
     const { now } = this.core;
     // While this kiosk is far behind, new sales wait here: their answers would take too long, and the clerk is told so.
     const isBehind = this.catchUp.lag > 0;
-    const mayLeave = ({ command, departed }: Waiting) => !isBehind || departed || this.goesOn(command);
+    const mayLeave = ({ command, inFlight }: Waiting) => !isBehind || inFlight || this.goesOn(command);
     const due = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting && mayLeave(waiting));
     this.fresh = [];
     for (const waiting of due) waiting.sentAt = now;
-    if (now - this.reviewedAt < TICK_MS) return due;
-    this.reviewedAt = now;
+    if (now - this.tickedAt < TICK_MS) return due;
+    this.tickedAt = now;
     for (const waiting of this.commands.values()) {
       if (mayLeave(waiting) && isDue(waiting, now)) due.push(waiting);
     }
@@ -197,10 +197,10 @@ export class Routing {
 
   private forward(target: KioskId, due: readonly Waiting[]): void {
     for (const waiting of due) {
-      if (waiting.departed) continue;
+      if (waiting.inFlight) continue;
       this.core.out.depart(waiting.command.requestId);
       this.remember(waiting.command);
-      waiting.departed = true;
+      waiting.inFlight = true;
     }
     for (let at = 0; at < due.length; at += FORWARD_COMMANDS_MAX) {
       const commands = due.slice(at, at + FORWARD_COMMANDS_MAX).map(({ command }) => command);

@@ -100,10 +100,10 @@ export class SnapshotExchange {
     // Two snapshots of one slot with different hashes: one is wrong, and their parts must not be mixed.
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
     // A duplicate piece.
-    if (part !== fetch.parts.length || at !== lengthOf(fetch.pieces) || bytes.length === 0) return;
-    this.pace.arrived(this.core.now - fetch.askedAt, this.election.answerMs(from.kiosk));
+    if (part !== fetch.parts.length || at !== totalLength(fetch.pieces) || bytes.length === 0) return;
+    this.pace.arrived(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
     fetch.pieces.push(bytes);
-    if (lengthOf(fetch.pieces) >= size) fetch.parts.push({ kind, bytes: joined(fetch.pieces.splice(0)) });
+    if (totalLength(fetch.pieces) >= size) fetch.parts.push({ kind, bytes: joined(fetch.pieces.splice(0)) });
     if (fetch.parts.length < fetch.of) {
       this.ask(fetch);
       return;
@@ -125,7 +125,7 @@ export class SnapshotExchange {
     const { now } = this.core;
     for (const [slot, { askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
     const { fetch } = this;
-    if (fetch === null || fetch.from === null || !this.pace.isLate(now - fetch.askedAt, this.election.answerMs(fetch.from))) return;
+    if (fetch === null || fetch.from === null || !this.pace.isLate(now - fetch.askedAt, this.election.responseMs(fetch.from))) return;
     this.pace.failed();
     const source = this.election.neighbour(fetch.from);
     if (source === undefined || !this.election.reaches(source)) fetch.from = null;
@@ -139,19 +139,19 @@ export class SnapshotExchange {
   /** Requests the next piece. */
   private ask(fetch: Fetch): void {
     fetch.askedAt = this.core.now;
-    const at = lengthOf(fetch.pieces);
+    const at = totalLength(fetch.pieces);
     this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.pace.bytes });
   }
 }
 
 const NOTHING = { from: null, slot: 0, hash: '', of: 0, askedAt: 0 };
 
-function lengthOf(pieces: readonly Uint8Array[]): number {
+function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);
 }
 
 function joined(pieces: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(lengthOf(pieces));
+  const whole = new Uint8Array(totalLength(pieces));
   let at = 0;
   for (const piece of pieces) {
     whole.set(piece, at);

@@ -6,7 +6,7 @@ import type { Millis, ReplicaView } from './inputs';
 import type { Leadership } from './leadership';
 import type { KioskId } from './types';
 
-export interface ReplicaParts {
+export interface ReplicaDeps {
   readonly core: Core;
   readonly election: Election;
   readonly founding: Founding;
@@ -15,13 +15,13 @@ export interface ReplicaParts {
 }
 
 /** The view of a replica. For display only: no decision depends on it. */
-export function viewOf(parts: ReplicaParts, selling: boolean, now: Millis): ReplicaView {
-  const { core, election, founding, catchUp, leadership } = parts;
+export function buildView(deps: ReplicaDeps, selling: boolean, now: Millis): ReplicaView {
+  const { core, election, founding, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;
   return {
-    role: roleOf(parts),
+    role: currentRole(deps),
     ballot: core.promised,
-    leader: leadership !== null ? core.config.self.kiosk : leaderSeen(parts),
+    leader: leadership !== null ? core.config.self.kiosk : leaderSeen(deps),
     selling,
     majority: election.majority(),
     connected: election.all().map(({ peer }) => peer.kiosk),
@@ -52,12 +52,12 @@ export function viewOf(parts: ReplicaParts, selling: boolean, now: Millis): Repl
   };
 }
 
-function leaderSeen({ core, election }: ReplicaParts): KioskId | null {
+function leaderSeen({ core, election }: ReplicaDeps): KioskId | null {
   if (election.content()) return core.promised.kiosk;
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }
 
-function roleOf({ core, election, founding, leadership }: ReplicaParts): ReplicaView['role'] {
+function currentRole({ core, election, founding, leadership }: ReplicaDeps): ReplicaView['role'] {
   if (!core.founded) return founding.isFounder ? 'founding' : 'learner';
   if (leadership !== null) return leadership.serves ? 'leader' : 'candidate';
   if (!core.isVoter) return core.removed ? 'removed' : 'learner';

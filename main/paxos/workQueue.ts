@@ -117,7 +117,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     return done;
   }
 
-  additionsOf(kiosk: KioskId): readonly ChangeCommand[] {
+  pendingAdditions(kiosk: KioskId): readonly ChangeCommand[] {
     return [...this.changes.values()].filter(({ change }) => change.kind === 'add' && change.kiosk === kiosk);
   }
 

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Reason } from '../../shared/api/responses';
-import { needsNetwork, type QueueParts } from './deps';
+import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import type { PrintJob } from './records';
 import { same, type TicketName } from './ticketNames';
@@ -24,7 +24,7 @@ export class Claims {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly parts: Pick<QueueParts, 'sale' | 'isAlone' | 'execute'>,
+    private readonly deps: Pick<QueueDeps, 'sale' | 'isOffline' | 'execute'>,
   ) {}
 
   /** True while a claim has no answer. Until then no other is made, unless that claim waits for the network. */
@@ -33,7 +33,7 @@ export class Claims {
   }
 
   private get due(): Claim | undefined {
-    return [...this.open].find(({ sale }) => !needsNetwork(this.parts, sale));
+    return [...this.open].find(({ sale }) => !needsNetwork(this.deps, sale));
   }
 
   /** Claims jobs of one sale, kind and clerk. @returns those that may be printed */
@@ -59,7 +59,7 @@ export class Claims {
   }
 
   private async send(claim: Claim): Promise<readonly PrintJob[]> {
-    const answer = await this.parts.execute({
+    const response = await this.deps.execute({
       op: 'print',
       sale: claim.sale,
       clerk: claim.clerk,
@@ -68,22 +68,22 @@ export class Claims {
       id: claim.requestId,
     });
     const own = () => this.jobs.in('rendering').filter(({ id }) => claim.jobs.includes(id));
-    if (!answer.ok && answer.reason === 'timeout') {
+    if (!response.ok && response.reason === 'timeout') {
       for (const job of own()) await this.jobs.set(job, { reason: 'no_majority' });
       return [];
     }
     this.open.delete(claim);
-    if (!answer.ok) {
+    if (!response.ok) {
       const change: Partial<PrintJob> =
-        answer.reason === 'no_majority'
+        response.reason === 'no_majority'
           ? { state: 'queued', reason: 'no_majority' }
-          : REFUNDED.has(answer.reason)
+          : REFUNDED.has(response.reason)
             ? { state: 'queued' }
-            : { state: 'failed', reason: 'refused', detail: answer.said ?? answer.message };
+            : { state: 'failed', reason: 'refused', detail: response.said ?? response.message };
       for (const job of own()) await this.jobs.set(job, change);
       return [];
     }
-    const copies = answer.op === 'print' ? answer.copies : [];
+    const copies = response.op === 'print' ? response.copies : [];
     const claimed: PrintJob[] = [];
     for (const job of own()) {
       const tickets = job.tickets.map((ticket) => ({

@@ -1,9 +1,9 @@
 import type { PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
-import { needsNetwork, type QueueParts } from './deps';
+import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import type { PrintJob } from './records';
-import { markOf } from './ticketNames';
+import { ticketMark } from './ticketNames';
 
 /** Tickets of a sale are confirmed together, unless one of them takes longer than this. */
 const CONFIRM_MS = 2_000;
@@ -21,7 +21,7 @@ export class Confirmations {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly parts: Pick<QueueParts, 'sale' | 'isAlone' | 'execute' | 'log'>,
+    private readonly deps: Pick<QueueDeps, 'sale' | 'isOffline' | 'execute' | 'log'>,
   ) {
     for (const { id } of jobs.in('done')) this.since.set(id, 0);
   }
@@ -50,8 +50,8 @@ export class Confirmations {
       if (job.reason === null || !NO_PAPER.has(job.reason)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
       const missing = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
-      if (missing.length === 0 || needsNetwork(this.parts, job.sale)) continue;
-      const answer = await this.parts.execute({
+      if (missing.length === 0 || needsNetwork(this.deps, job.sale)) continue;
+      const response = await this.deps.execute({
         op: 'confirm',
         // Repeated with the same id, it takes back no other claim.
         id: `${job.id}-missing`,
@@ -61,7 +61,7 @@ export class Confirmations {
         ...(job.kind === 'receipt' ? { receipt: true } : {}),
         missing,
       });
-      if (!answer.ok && isUnanswered(answer)) return;
+      if (!response.ok && isUnanswered(response)) return;
       await this.jobs.set(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
     }
   }
@@ -72,7 +72,7 @@ export class Confirmations {
     if (now < this.retryAt) return;
     const done = this.jobs.all.filter(({ id }) => this.since.has(id));
     for (const id of new Set(done.map(({ sale }) => sale))) {
-      if (needsNetwork(this.parts, id)) continue;
+      if (needsNetwork(this.deps, id)) continue;
       const own = done.filter(({ sale }) => sale === id);
       const waits = this.jobs.onTheirWay().some(({ sale }) => sale === id);
       if (waits && own.every((job) => now - this.since.get(job.id)! < CONFIRM_MS)) continue;
@@ -88,19 +88,19 @@ export class Confirmations {
   }
 
   private async confirm(id: string, jobs: readonly PrintJob[]): Promise<boolean> {
-    const sale = this.parts.sale(id);
+    const sale = this.deps.sale(id);
     if (sale === null) return false;
-    const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => markOf(sale, ticket)?.confirmed === false);
+    const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => ticketMark(sale, ticket)?.confirmed === false);
     if (tickets.length === 0) return true;
-    const answer = await this.parts.execute({
+    const response = await this.deps.execute({
       op: 'confirm',
       sale: id,
       clerk: jobs[0]!.clerk,
       tickets: tickets.map(({ event, number }) => ({ event, number })),
     });
-    if (answer.ok) return true;
-    if (isUnanswered(answer)) return false;
-    this.parts.log(`tickets of sale ${id} could not be confirmed as printed: ${answer.message}`);
+    if (response.ok) return true;
+    if (isUnanswered(response)) return false;
+    this.deps.log(`tickets of sale ${id} could not be confirmed as printed: ${response.message}`);
     return true;
   }
 }

@@ -1,6 +1,6 @@
 import type { Group } from '@sealsystems/ipp';
 import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { ask, groups, NoAnswer, statusIsOk } from './ipp';
 import type { SpooledState, Spooler, Submission, Submitted } from './spooler';
 
@@ -39,7 +39,7 @@ export class CupsSpooler implements Spooler {
       if (!statusIsOk(found)) return [];
       const standard = await ask('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
       const name = groups(standard['printer-attributes-tag'])[0]?.['printer-name'];
-      return groups(found['printer-attributes-tag']).flatMap((group) => printerOf(group, name));
+      return groups(found['printer-attributes-tag']).flatMap((group) => parsePrinter(group, name));
     } catch (error) {
       if (error instanceof NoAnswer) return null;
       throw error;
@@ -48,30 +48,30 @@ export class CupsSpooler implements Spooler {
 
   async submit({ name, printer, paper, document }: Submission): Promise<Submitted> {
     try {
-      const answer = await ask(
+      const response = await ask(
         'Print-Job',
-        pathOf(printer),
+        printerPath(printer),
         { 'job-name': name, 'document-format': 'application/pdf' },
         { job: { media: MEDIA[paper], copies: 1 }, data: document },
       );
-      if (statusIsOk(answer)) return { kind: 'taken' };
-      const words = answer['operation-attributes-tag']?.['status-message'];
-      return { kind: 'refused', detail: typeof words === 'string' ? words : answer.statusCode };
+      if (statusIsOk(response)) return { kind: 'taken' };
+      const words = response['operation-attributes-tag']?.['status-message'];
+      return { kind: 'refused', detail: typeof words === 'string' ? words : response.statusCode };
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
-      return error.sent ? { kind: 'unclear' } : { kind: 'refused', detail: said('spooler_silent', error.message) };
+      return error.sent ? { kind: 'unclear' } : { kind: 'refused', detail: localized('spooler_silent', error.message) };
     }
   }
 
   async find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null> {
     const found = await this.jobs(printer, names);
-    return found === null ? null : new Map([...found].map(([name, group]) => [name, stateOf(group)]));
+    return found === null ? null : new Map([...found].map(([name, group]) => [name, parseJobState(group)]));
   }
 
   async cancel(printer: string, name: string): Promise<void> {
     const id = (await this.jobs(printer, [name]))?.get(name)?.['job-id'];
     if (typeof id !== 'number') return;
-    await ask('Cancel-Job', pathOf(printer), { 'job-id': id }).catch((error: unknown) => {
+    await ask('Cancel-Job', printerPath(printer), { 'job-id': id }).catch((error: unknown) => {
       if (!(error instanceof NoAnswer)) throw error;
     });
   }
@@ -81,12 +81,12 @@ export class CupsSpooler implements Spooler {
     const found = new Map<string, Group>();
     try {
       for (const which of ['not-completed', 'completed']) {
-        const answer = await ask('Get-Jobs', pathOf(printer), {
+        const response = await ask('Get-Jobs', printerPath(printer), {
           limit: JOBS_MAX,
           'which-jobs': which,
           'requested-attributes': JOB_ATTRIBUTES,
         });
-        for (const group of statusIsOk(answer) ? groups(answer['job-attributes-tag']) : []) {
+        for (const group of statusIsOk(response) ? groups(response['job-attributes-tag']) : []) {
           const name = group['job-name'];
           if (typeof name === 'string' && names.includes(name) && !found.has(name)) found.set(name, group);
         }
@@ -100,26 +100,26 @@ export class CupsSpooler implements Spooler {
   }
 }
 
-function pathOf(printer: string): string {
+function printerPath(printer: string): string {
   return `/printers/${encodeURIComponent(printer)}`;
 }
 
-function stateOf(group: Group): SpooledState {
+function parseJobState(group: Group): SpooledState {
   const state = JOB_STATES[String(group['job-state'])] ?? 'submitted';
   if (state !== 'cancelled' && state !== 'aborted') return { state };
-  return { state: 'failed', reason: state, detail: wordsOf(group['job-printer-state-message']) };
+  return { state: 'failed', reason: state, detail: attributeText(group['job-printer-state-message']) };
 }
 
-function printerOf(group: Group, standard: unknown): readonly PrinterView[] {
+function parsePrinter(group: Group, standard: unknown): readonly PrinterView[] {
   const name = group['printer-name'];
   if (typeof name !== 'string') return [];
   return [
     {
       name,
-      label: wordsOf(group['printer-info']) ?? name.replaceAll('_', ' '),
+      label: attributeText(group['printer-info']) ?? name.replaceAll('_', ' '),
       isDefault: name === standard,
       state: printerState(group),
-      detail: wordsOf(group['printer-state-message']),
+      detail: attributeText(group['printer-state-message']),
     },
   ];
 }
@@ -134,6 +134,6 @@ function printerState(group: Group): PrinterState {
   return 'ready';
 }
 
-function wordsOf(value: Group[string] | undefined): string | null {
+function attributeText(value: Group[string] | undefined): string | null {
   return typeof value === 'string' && value.trim() !== '' ? value.trim() : null;
 }

@@ -1,5 +1,5 @@
 import type { Paper } from '../../shared/api/printing';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
@@ -7,7 +7,7 @@ import type { PrintJob, SavedQueue } from './records';
 import type { Spooler } from './spooler';
 import type { TicketName } from './ticketNames';
 
-export interface QueueParts {
+export interface QueueDeps {
   readonly kiosk: number;
   readonly saved: SavedQueue;
   /** The target of "PDF to a folder". */
@@ -17,9 +17,9 @@ export interface QueueParts {
   /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
   readonly isBeingCancelled: (requestId: string) => boolean;
   /** Whether the kiosk sells from its reserve. */
-  readonly isAlone: () => boolean;
+  readonly isOffline: () => boolean;
   /** Sends claims and confirmations to the log. */
-  readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Answer>;
+  readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
   readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
   readonly log: (line: string) => void;
@@ -31,8 +31,8 @@ export interface QueueParts {
  * A kiosk that sells alone can claim and confirm only the sales in its ledger. It doesn't try the others, because each try would hold up
  * the next customer's tickets.
  */
-export function needsNetwork(parts: Pick<QueueParts, 'sale' | 'isAlone'>, sale: string): boolean {
-  return parts.isAlone() && parts.sale(sale)?.unreported !== true;
+export function needsNetwork(deps: Pick<QueueDeps, 'sale' | 'isOffline'>, sale: string): boolean {
+  return deps.isOffline() && deps.sale(sale)?.unreported !== true;
 }
 
 export interface PrintOrder {

@@ -89,7 +89,7 @@ describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs in
   ] as const)('when asked %s', async (_, limitMs, result, question) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const connected = once(server, 'connection');
-    const answer = question();
+    const response = question();
     const [socket] = (await connected) as [net.Socket];
     await once(socket, 'data');
     const trickle = async (text: string) => {
@@ -98,8 +98,8 @@ describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs in
     await trickle(`HTTP/1.1 200 OK\r\nContent-Length: 10000000\r\n\r\n${MUCH}`);
     vi.advanceTimersByTime(limitMs - 1);
     await trickle(MUCH);
-    expect(await Promise.race([answer, setImmediate('waits')])).toBe('waits');
+    expect(await Promise.race([response, setImmediate('waits')])).toBe('waits');
     vi.advanceTimersByTime(1);
-    expect(await answer).toEqual(result);
+    expect(await response).toEqual(result);
   });
 });

@@ -79,10 +79,10 @@ export async function ask(
   throw last ?? new NoAnswer('ENOENT', false);
 }
 
-function read(ipp: Awaited<ReturnType<typeof library>>, answer: Buffer): Response {
+function read(ipp: Awaited<ReturnType<typeof library>>, response: Buffer): Response {
   try {
     // The library reads lengths as signed numbers. A negative one moves it backwards, into a loop that no timer can end.
-    return ipp.parse(Object.assign(answer, { readInt16BE: answer.readUInt16BE }));
+    return ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
   } catch {
     throw new NoAnswer('EBADMSG', true);
   }

@@ -17,9 +17,9 @@ export interface PageSize {
 /** The signed code of a ticket. @throws Error with a message for the clerk if this kiosk has no signing key */
 export type CodeOf = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
-export interface PageParts {
+export interface PageDeps {
   readonly site: TicketSite;
-  readonly codeOf: CodeOf;
+  readonly encodeTicket: CodeOf;
   readonly language: PrintLanguage;
 }
 
@@ -34,11 +34,11 @@ const PER_SHEET = 4;
 const MARK_MM = 6;
 
 /** Previews of all tickets of a sale that are left, each marked as the next print would be. */
-export function ticketDocuments(sale: SaleView, parts: PageParts): readonly TicketDocument[] {
+export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
     item.tickets.flatMap((number, place) => {
       if (sale.status === 'live' && item.states[place] === 'void') return [];
-      const code = parts.codeOf({ event: item.event, number, sale: sale.sale });
+      const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
       const copy = item.printed[place] ?? 0;
       return {
         event: item.event,
@@ -46,30 +46,30 @@ export function ticketDocuments(sale: SaleView, parts: PageParts): readonly Tick
         code,
         copy,
         onPaper: item.confirmed[place] ?? false,
-        svg: ticketSvg({ ...parts, sale, item, number, code, copy }),
+        svg: ticketSvg({ ...deps, sale, item, number, code, copy }),
       };
     }),
   );
 }
 
 /** Makes the document for a job. @throws Error with a message for the clerk */
-export function renderJob(job: PrintJob, sale: SaleView, parts: PageParts, document: DocumentPrinter): Promise<Uint8Array> {
+export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, document: DocumentPrinter): Promise<Uint8Array> {
   const svgs =
     job.kind === 'receipt'
-      ? receiptSvgs(sale, parts.site, parts.language, claimOf(job))
-      : job.tickets.map((ticket) => drawn(ticket, sale, parts));
+      ? receiptSvgs(sale, deps.site, deps.language, claimNumber(job))
+      : job.tickets.map((ticket) => drawn(ticket, sale, deps));
   return document(job.paper === 'a4' ? sheets(svgs) : svgs, SIZES[job.paper]);
 }
 
-function claimOf({ sale, copy }: PrintJob): number {
+function claimNumber({ sale, copy }: PrintJob): number {
   if (copy === null) throw new Error(`the receipt of sale ${sale} was not claimed`);
   return copy;
 }
 
-function drawn({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, parts: PageParts): string {
+function drawn({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): string {
   const item = sale.items.find((one) => one.event === event && one.tickets.includes(number));
   if (item === undefined || copy === null) throw new Error(`ticket ${number} of ${event} was not claimed from sale ${sale.sale}`);
-  return ticketSvg({ ...parts, sale, item, number, copy, code: parts.codeOf({ event, number, sale: sale.sale }) });
+  return ticketSvg({ ...deps, sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) });
 }
 
 /** Tickets on A4 sheets, with cut marks. */

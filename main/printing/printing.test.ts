@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { PRINT_LANGUAGES } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { type PageParts, ticketDocuments } from './index';
+import { type PageDeps, ticketDocuments } from './index';
 import { renderJob, sheets } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
-import { widthOf } from './svg';
-import { amount, WORDS } from './texts';
+import { measureText } from './svg';
+import { amount, PRINT_TEXTS } from './texts';
 import { ticketSvg } from './ticket';
 
-const PARTS: PageParts = {
+const PARTS: PageDeps = {
   site: { uid: 'uid00000', id: 'arena', place: 'Harder Stadium', currency: 'USD', timeZone: 'America/Los_Angeles' },
-  codeOf: ({ event, number, sale }) => `QK2${event}${number}${sale}`,
+  encodeTicket: ({ event, number, sale }) => `QK2${event}${number}${sale}`,
   language: 'en',
 };
 const SALE: SaleView = {
@@ -79,7 +79,7 @@ function clashes(svg: string): string[] {
     ),
   ].map(([, x, y, size, spacing, anchor, content]) => {
     const text = content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
-    const width = widthOf(text) * Number(size) + Number(spacing) * text.length;
+    const width = measureText(text) * Number(size) + Number(spacing) * text.length;
     const from = Number(x) - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
     return { text, y: Number(y), from, to: from + width };
   });
@@ -177,9 +177,9 @@ describe('a page', () => {
     file: null,
     at: 0,
   };
-  const rendered = async (of: PrintJob, parts = PARTS) => {
+  const rendered = async (of: PrintJob, deps = PARTS) => {
     let given: { pages: readonly string[]; widthMm: number; heightMm: number } | null = null;
-    await renderJob(of, SALE, parts, async (pages, size) => {
+    await renderJob(of, SALE, deps, async (pages, size) => {
       given = { pages, ...size };
       return new Uint8Array();
     });
@@ -262,8 +262,8 @@ describe('a receipt', () => {
 
 describe('money on paper', () => {
   it('has the decimal places of its currency', () => {
-    expect(amount(1200, 'JPY', WORDS.en)).toBe('¥1,200');
-    expect(amount(1250, 'USD', WORDS.en)).toBe('$12.50');
-    expect(amount(12_500, 'KWD', WORDS.en)).toBe('KWD\u00a012.500');
+    expect(amount(1200, 'JPY', PRINT_TEXTS.en)).toBe('¥1,200');
+    expect(amount(1250, 'USD', PRINT_TEXTS.en)).toBe('$12.50');
+    expect(amount(12_500, 'KWD', PRINT_TEXTS.en)).toBe('KWD\u00a012.500');
   });
 });

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PrinterState, PrintJobView } from '../../shared/api/printing';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
@@ -46,7 +46,7 @@ class Log {
   readonly asked: (PrintRequest | ConfirmRequest)[] = [];
   /** What another kiosk does just before the next request. */
   before: (() => void) | null = null;
-  private readonly answers = new Map<string, Answer>();
+  private readonly answers = new Map<string, Response>();
 
   constructor(tickets: number) {
     const numbers = Array.from({ length: tickets }, (_, index) => index + 1);
@@ -80,7 +80,7 @@ class Log {
     return this.sale.items[0]!;
   }
 
-  readonly execute = async (request: PrintRequest | ConfirmRequest): Promise<Answer> => {
+  readonly execute = async (request: PrintRequest | ConfirmRequest): Promise<Response> => {
     this.before?.();
     this.before = null;
     this.asked.push(request);
@@ -109,7 +109,7 @@ class Log {
     if (this.item.states.every((state) => state === 'void')) this.sale = { ...this.sale, status: 'void' };
   }
 
-  private apply(request: PrintRequest | ConfirmRequest, base: { requestId: string; sale: string; slot: number }): Answer {
+  private apply(request: PrintRequest | ConfirmRequest, base: { requestId: string; sale: string; slot: number }): Response {
     if (request.op === 'confirm') {
       const numbers = request.tickets.map(({ number }) => number);
       if (request.receipt === true) {
@@ -150,7 +150,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
       rounds.at(-1)!.push(id);
       return null;
     },
-    isAlone: () => false,
+    isOffline: () => false,
     isBeingCancelled: () => false,
     execute: vi.fn(),
     render: vi.fn(),
@@ -165,7 +165,7 @@ describe('the print queue of a kiosk that is cut off', () => {
   let log: Log;
   let ledger: Log;
   let queue: PrintQueue;
-  let alone: boolean;
+  let offline: boolean;
   /** The network is cut during the first request of this kind. */
   let cutAt: string | null;
   let canRender: boolean;
@@ -173,7 +173,7 @@ describe('the print queue of a kiosk that is cut off', () => {
   const printed = (of: Log) => vi.waitFor(() => expect(of.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
-    [log, ledger, alone, cutAt, canRender] = [new Log(1), new Log(1), false, null, true];
+    [log, ledger, offline, cutAt, canRender] = [new Log(1), new Log(1), false, null, true];
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
     const holder = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
     queue = new PrintQueue({
@@ -182,11 +182,11 @@ describe('the print queue of a kiosk that is cut off', () => {
       ticketFolder: path.join(folder, 'tickets'),
       spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
       sale: (id) => holder(id).sale,
-      isAlone: () => alone,
+      isOffline: () => offline,
       isBeingCancelled: () => false,
       execute: (request) => {
-        alone ||= request.op === cutAt;
-        if (alone && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
+        offline ||= request.op === cutAt;
+        if (offline && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
         return holder(request.sale).execute(request);
       },
       render: async (_, sale) => (canRender || sale.unreported ? pdfOf('ticket') : Promise.reject(new Error('no page'))),
@@ -199,35 +199,35 @@ describe('the print queue of a kiosk that is cut off', () => {
   });
 
   /** Prints a sale from the reserve without a request to the log. Then the network returns. */
-  async function sellAlone() {
-    await vi.waitFor(() => expect(alone).toBe(true), WAIT);
+  async function sellOffline() {
+    await vi.waitFor(() => expect(offline).toBe(true), WAIT);
     const asked = log.asked.length;
     await add(ledger);
     await printed(ledger);
     expect(log.asked).toHaveLength(asked);
-    [alone, cutAt] = [false, null];
+    [offline, cutAt] = [false, null];
     queue.kick();
   }
 
   it('prints past a queued sale of the log, which says why it waits', async () => {
-    alone = true;
+    offline = true;
     await add(log);
     await vi.waitFor(() => expect(queue.view().jobs).toMatchObject([{ state: 'queued', reason: 'no_majority' }]), WAIT);
-    await sellAlone();
+    await sellOffline();
     await printed(log);
   });
 
   it.each(['print', 'confirm'])('prints past an unanswered %s, and finishes it later with one original', async (op) => {
     cutAt = op;
     await add(log);
-    await sellAlone();
+    await sellOffline();
     await printed(log);
   });
 
   it('prints past a claim that has to be taken back', async () => {
     [cutAt, canRender] = ['confirm', false];
     await add(log);
-    await sellAlone();
+    await sellOffline();
     await vi.waitFor(() => expect(log.item.printed).toEqual([0]), WAIT);
   });
 });
@@ -265,7 +265,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       ticketFolder: path.join(folder, 'tickets'),
       spooler,
       sale: () => log.sale,
-      isAlone: () => false,
+      isOffline: () => false,
       isBeingCancelled: () => false,
       execute: log.execute,
       render: async (job) => new TextEncoder().encode(job.tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join()),
@@ -487,7 +487,7 @@ describe('the print queue with a real CUPS', () => {
       ticketFolder: path.join(folder, 'tickets'),
       spooler: new CupsSpooler(),
       sale: (id) => (id === '7.1' ? log.sale : null),
-      isAlone: () => false,
+      isOffline: () => false,
       isBeingCancelled: () => false,
       execute: log.execute,
       render,

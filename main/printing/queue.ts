@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { asksClerk, type Paper, type PrintAnswerKind, type PrintChoice, type PrintQueueView } from '../../shared/api/printing';
-import { said, saidOf, told } from '../../shared/i18n/messages';
+import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
-import { needsNetwork, type PrintOrder, type QueueParts } from './deps';
+import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { isWritten, writePdf } from './folder';
 import { Jobs } from './jobs';
 import { Printers } from './printers';
@@ -44,15 +44,15 @@ export class PrintQueue {
   private readonly answering = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
-  constructor(private readonly parts: QueueParts) {
-    const { records, jobs, choice } = parts.saved;
+  constructor(private readonly deps: QueueDeps) {
+    const { records, jobs, choice } = deps.saved;
     this.records = records;
     this.jobs = new Jobs(this.records, jobs, () => this.publish());
-    this.printers = new Printers(parts.spooler, this.jobs);
-    this.claims = new Claims(this.jobs, parts);
-    this.confirmations = new Confirmations(this.jobs, parts);
+    this.printers = new Printers(deps.spooler, this.jobs);
+    this.claims = new Claims(this.jobs, deps);
+    this.confirmations = new Confirmations(this.jobs, deps);
     this.choice = choice;
-    this.timer = setTimeout(() => this.kick(), parts.firstLookMs ?? 0);
+    this.timer = setTimeout(() => this.kick(), deps.firstLookMs ?? 0);
   }
 
   view(): PrintQueueView {
@@ -97,11 +97,11 @@ export class PrintQueue {
     // A ticket that is named twice would get two originals.
     const wanted = named.filter((ticket, index) => !holds(named.slice(0, index), ticket));
     const busy = this.jobs.onTheirWay().filter((job) => job.sale === sale.sale);
-    if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw told('receipt_under_way', sale.sale);
-    if (busy.some(({ tickets: own }) => own.some((ticket) => holds(wanted, ticket)))) throw told('print_under_way', sale.sale);
+    if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
+    if (busy.some(({ tickets: own }) => own.some((ticket) => holds(wanted, ticket)))) throw appError('print_under_way', sale.sale);
     const size = printer === null ? Math.max(1, wanted.length) : TICKETS_PER_JOB[paper];
-    const parts: (readonly TicketName[])[] = [];
-    for (let at = 0; at < wanted.length; at += size) parts.push(wanted.slice(at, at + size));
+    const deps: (readonly TicketName[])[] = [];
+    for (let at = 0; at < wanted.length; at += size) deps.push(wanted.slice(at, at + size));
     const base = {
       sale: sale.sale,
       clerk,
@@ -113,10 +113,10 @@ export class PrintQueue {
       file: null,
       at: Date.now(),
     };
-    const order = `qk-${this.parts.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
-    const jobs: PrintJob[] = parts.map((part, place) => ({
+    const order = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
+    const jobs: PrintJob[] = deps.map((part, place) => ({
       ...base,
-      id: parts.length === 1 ? order : `${order}-${place}`,
+      id: deps.length === 1 ? order : `${order}-${place}`,
       kind: 'tickets',
       copy: null,
       tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
@@ -133,10 +133,10 @@ export class PrintQueue {
   }
 
   /** A clerk's answer about a job. A second tap counts as the same answer. @throws Error with a message for the clerk */
-  answer(id: string, answer: PrintAnswerKind): Promise<void> {
+  answer(id: string, response: PrintAnswerKind): Promise<void> {
     const running = this.answering.get(id);
     if (running !== undefined) return running;
-    const done = this.carryOut(id, answer).finally(() => this.answering.delete(id));
+    const done = this.execute(id, response).finally(() => this.answering.delete(id));
     this.answering.set(id, done);
     return done;
   }
@@ -162,14 +162,14 @@ export class PrintQueue {
     await this.working;
   }
 
-  private async carryOut(id: string, answer: PrintAnswerKind): Promise<void> {
+  private async execute(id: string, response: PrintAnswerKind): Promise<void> {
     const job = this.jobs.get(id);
-    if (job === undefined) throw told('print_gone');
-    switch (answer) {
+    if (job === undefined) throw appError('print_gone');
+    switch (response) {
       case 'copy':
         return this.printAgain(job);
       case 'printed':
-        if (!asksClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw told('print_never_given');
+        if (!asksClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
         await this.jobs.set(job, { state: 'done', reason: null, detail: null });
         await this.confirmations.add(job);
         return this.kick();
@@ -187,7 +187,7 @@ export class PrintQueue {
       await this.confirmations.tell();
       await this.send();
     } catch (error) {
-      this.parts.log(`printing: ${(error as Error).message}`);
+      this.deps.log(`printing: ${(error as Error).message}`);
     }
     this.publish();
   }
@@ -199,7 +199,7 @@ export class PrintQueue {
     for (const printer of new Set(there.map((job) => job.printer))) {
       if (printer === null || !this.printers.spoolerAnswers) continue;
       const own = there.filter((job) => job.printer === printer);
-      const found = await this.parts.spooler.find(
+      const found = await this.deps.spooler.find(
         printer,
         own.map(({ id }) => id),
       );
@@ -207,7 +207,7 @@ export class PrintQueue {
       for (const job of own) {
         const now = found.get(job.id);
         if (now === undefined) {
-          const reason = this.parts.spooler.follows ? 'vanished' : 'not_told';
+          const reason = this.deps.spooler.follows ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason, detail: null });
         } else if (now.state === 'failed') await this.jobs.set(job, now);
         else if (now.state !== job.state) {
@@ -220,7 +220,7 @@ export class PrintQueue {
 
   /** After a crash: checks whether the file was written. */
   private async followFile(job: PrintJob): Promise<void> {
-    if (!(await isWritten(this.parts.ticketFolder, job))) {
+    if (!(await isWritten(this.deps.ticketFolder, job))) {
       if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason: 'vanished', detail: null });
       return;
     }
@@ -235,7 +235,7 @@ export class PrintQueue {
     this.tidyFrom = from + TIDIED_PER_ROUND;
     const next = this.printersWithQueuedJobs().flatMap((printer) => this.nextGroup(printer));
     for (const job of new Set([...waiting.slice(from, this.tidyFrom), ...next])) {
-      const sale = this.parts.sale(job.sale);
+      const sale = this.deps.sale(job.sale);
       if (sale === null || job.kind === 'receipt') continue;
       const isDone = asksClerk(job) ? isSettled : isVoid;
       const tickets = job.tickets.filter((ticket) => !isDone(sale, ticket));
@@ -249,7 +249,7 @@ export class PrintQueue {
   /** Sends each printer as many pages as it can take. */
   private async send(): Promise<void> {
     for (const job of this.jobs.in('queued'))
-      if (job.reason === null && needsNetwork(this.parts, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
+      if (job.reason === null && needsNetwork(this.deps, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
     await this.leave(await this.claims.askAgain());
     for (const printer of this.printersWithQueuedJobs()) {
       if (this.claims.waits) return;
@@ -264,7 +264,7 @@ export class PrintQueue {
 
   /** The oldest jobs of one sale that this printer can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
-    const queued = this.jobs.in('queued').filter((job) => job.printer === printer && !needsNetwork(this.parts, job.sale));
+    const queued = this.jobs.in('queued').filter((job) => job.printer === printer && !needsNetwork(this.deps, job.sale));
     const [first] = queued;
     if (first === undefined) return [];
     const room = this.printers.room(printer);
@@ -277,16 +277,17 @@ export class PrintQueue {
   }
 
   private async sendGroup(group: readonly PrintJob[]): Promise<void> {
-    const sale = this.parts.sale(group[0]!.sale);
+    const sale = this.deps.sale(group[0]!.sale);
     if (sale === null) return;
-    if (!this.parts.isBeingCancelled(sale.requestId)) return this.leave(await this.claims.claim(group));
-    for (const job of group) await this.jobs.set(job, { state: 'failed', reason: 'refused', detail: said('being_cancelled', sale.sale) });
+    if (!this.deps.isBeingCancelled(sale.requestId)) return this.leave(await this.claims.claim(group));
+    for (const job of group)
+      await this.jobs.set(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
   /** Renders the pages and sends them. Once a job is saved as submitted, only the printer knows what became of it. */
   private async leave(jobs: readonly PrintJob[]): Promise<void> {
     for (const claimed of jobs) {
-      const sale = this.parts.sale(claimed.sale);
+      const sale = this.deps.sale(claimed.sale);
       if (sale === null) continue;
       // Some may have been refunded while the answer to the claim was on its way.
       const tickets = claimed.tickets.filter((ticket) => !isVoid(sale, ticket));
@@ -297,14 +298,14 @@ export class PrintQueue {
       const job = tickets.length === claimed.tickets.length ? claimed : await this.jobs.set(claimed, { tickets });
       let document: Uint8Array;
       try {
-        document = await this.parts.render(job, sale);
+        document = await this.deps.render(job, sale);
       } catch (error) {
-        await this.jobs.set(job, { state: 'failed', reason: 'not_rendered', detail: saidOf(error) });
+        await this.jobs.set(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
         continue;
       }
       const submitted = await this.jobs.set(job, { state: 'submitted' });
       if (submitted.printer === null) {
-        const written = await writePdf(this.parts.ticketFolder, submitted, document);
+        const written = await writePdf(this.deps.ticketFolder, submitted, document);
         if (!written.ok) await this.jobs.set(submitted, { state: 'failed', reason: 'not_written', detail: written.detail });
         else {
           await this.jobs.set(submitted, { state: 'done', file: written.file });
@@ -313,15 +314,15 @@ export class PrintQueue {
         continue;
       }
       const { id: name, printer, paper } = submitted;
-      const answer = await this.parts.spooler.submit({ name, printer: printer!, paper, document });
-      if (answer.kind === 'refused') await this.jobs.set(submitted, { state: 'failed', reason: 'not_taken', detail: answer.detail });
+      const response = await this.deps.spooler.submit({ name, printer: printer!, paper, document });
+      if (response.kind === 'refused') await this.jobs.set(submitted, { state: 'failed', reason: 'not_taken', detail: response.detail });
     }
     this.again ||= jobs.length > 0;
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
-    const sale = this.parts.sale(job.sale);
-    if (!asksClerk(job) || sale === null) throw told('print_not_failed');
+    const sale = this.deps.sale(job.sale);
+    if (!asksClerk(job) || sale === null) throw appError('print_not_failed');
     const { printer, paper } = this.current().choice;
     await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', printer, paper });
     if (job.kind === 'receipt') await this.remove(job);
@@ -331,13 +332,13 @@ export class PrintQueue {
     switch (job.state) {
       case 'submitted':
       case 'printing':
-        if (job.printer !== null) await this.parts.spooler.cancel(job.printer, job.id);
+        if (job.printer !== null) await this.deps.spooler.cancel(job.printer, job.id);
         return this.kick();
       case 'rendering':
-        if (job.reason !== 'no_majority') throw told('print_leaving');
+        if (job.reason !== 'no_majority') throw appError('print_leaving');
         return this.remove(job);
       case 'unknown':
-        if (job.kind === 'tickets') throw told('print_undecided');
+        if (job.kind === 'tickets') throw appError('print_undecided');
         return this.remove(job);
       case 'queued':
       case 'failed':

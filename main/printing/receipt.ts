@@ -1,8 +1,8 @@
 import type { PrintLanguage } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
-import { box, fitted, INK, line, PAPER, text, widthOf } from './svg';
-import { amount, dateOf, timeOf, WORDS, type Words } from './texts';
+import { box, fitted, INK, line, measureText, PAPER, text } from './svg';
+import { amount, formatDate, formatTime, PRINT_TEXTS, type PrintTexts } from './texts';
 import { oneLine, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
@@ -17,11 +17,11 @@ const ITEMS_PER_PAGE = 5;
 
 /** The receipt of a sale, on pages of the size of a ticket. @param copy 0 for the original, n for COPY n */
 export function receiptSvgs(sale: SaleView, site: TicketSite, language: PrintLanguage, copy: number): readonly string[] {
-  const words = WORDS[language];
+  const words = PRINT_TEXTS[language];
   const count = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
   return Array.from({ length: count }, (_, page) => {
     const items = sale.items.slice(page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE);
-    const parts = [
+    const deps = [
       box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
       head(sale, site, words, copy),
       ...items.map((item, index) => itemLines(item, 400 + index * ITEM_HEIGHT, site, words)),
@@ -30,21 +30,21 @@ export function receiptSvgs(sale: SaleView, site: TicketSite, language: PrintLan
       count === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, words.page(page + 1, count), { anchor: 'end', weight: 500 }),
       sale.status === 'live' ? '' : voidStamp(words),
     ];
-    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${parts.join('')}</svg>`;
+    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${deps.join('')}</svg>`;
   });
 }
 
-function head(sale: SaleView, site: TicketSite, words: Words, copy: number): string {
+function head(sale: SaleView, site: TicketSite, words: PrintTexts, copy: number): string {
   const place = site.place || site.id;
   const mark = words.copy(copy).toUpperCase();
-  const width = widthOf(mark) * 30 + mark.length * 2 + 40;
+  const width = measureText(mark) * 30 + mark.length * 2 + 40;
   const right = WIDTH - MARGIN;
   return [
     oneLine(MARGIN, 110, place, INNER, 52, 26, { weight: 800 }),
     text(MARGIN, 176, 34, words.receipt.toUpperCase(), { weight: 600, spacing: 5 }),
     text(WIDTH - MARGIN, 176, 34, `${words.sale} ${sale.sale}`, { anchor: 'end', weight: 700 }),
     line(MARGIN, 205, WIDTH - MARGIN, 205, `stroke="${INK}" stroke-width="5"`),
-    text(MARGIN, 256, 27, `${dateOf(sale.at, site.timeZone, words)}, ${timeOf(sale.at, site.timeZone, words)}`),
+    text(MARGIN, 256, 27, `${formatDate(sale.at, site.timeZone, words)}, ${formatTime(sale.at, site.timeZone, words)}`),
     // White on black, to be seen across the counter.
     copy === 0
       ? ''
@@ -55,21 +55,21 @@ function head(sale: SaleView, site: TicketSite, words: Words, copy: number): str
   ].join('');
 }
 
-function itemLines(item: SaleView['items'][number], y: number, site: TicketSite, words: Words): string {
+function itemLines(item: SaleView['items'][number], y: number, site: TicketSite, words: PrintTexts): string {
   const n = item.tickets.length;
   const sum = amount(n * item.price, site.currency, words);
   const price = ` · ${amount(item.price, site.currency, words)}`;
-  const category = fitted(item.categoryName, INNER - widthOf(price) * 23, 23, 23).content;
+  const category = fitted(item.categoryName, INNER - measureText(price) * 23, 23, 23).content;
   return [
-    oneLine(MARGIN, y, `${n} × ${item.eventName}`, INNER - widthOf(sum) * 30 - GAP, 30, 20, { weight: 700 }),
+    oneLine(MARGIN, y, `${n} × ${item.eventName}`, INNER - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
     text(WIDTH - MARGIN, y, 30, sum, { anchor: 'end', weight: 700 }),
     text(MARGIN, y + 35, 23, `${category}${price}`, { weight: 400 }),
     oneLine(MARGIN, y + 66, words.tickets(ticketRanges(item.tickets), n), INNER, 23, 16, { weight: 400 }),
   ].join('');
 }
 
-function sums(sale: SaleView, top: number, site: TicketSite, words: Words): string {
-  const parts = [
+function sums(sale: SaleView, top: number, site: TicketSite, words: PrintTexts): string {
+  const deps = [
     line(MARGIN, top - 28, WIDTH - MARGIN, top - 28, `stroke="${INK}" stroke-width="5"`),
     text(MARGIN, top + 36, 46, words.total, { weight: 800 }),
     text(WIDTH - MARGIN, top + 36, 46, amount(sale.total, site.currency, words), { anchor: 'end', weight: 800 }),
@@ -83,10 +83,10 @@ function sums(sale: SaleView, top: number, site: TicketSite, words: Words): stri
     ...(kind === 'split' ? [[words.paid.card, sale.total - given] satisfies [string, number]] : []),
     ...(kind === 'cash' ? [[words.change, change] satisfies [string, number]] : []),
   ];
-  parts.push(
+  deps.push(
     ...(kind === 'free'
       ? [text(MARGIN, top + 92, 30, words.paid.free)]
       : rows.map(([name, cents], index) => row(top + 92 + index * 42, name, cents))),
   );
-  return parts.join('');
+  return deps.join('');
 }

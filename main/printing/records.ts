@@ -3,12 +3,12 @@ import { z } from 'zod';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
 import { saleIdSchema } from '../../shared/commands/fields';
 import { nameIdSchema } from '../../shared/domain/site';
-import { ENGLISH, type SaidCode, told } from '../../shared/i18n/messages';
+import { appError, ENGLISH, type MessageCode } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */
-const saidSchema = z.object({
-  code: z.string().refine((code): code is SaidCode => Object.hasOwn(ENGLISH, code)),
+const localizedMessageSchema = z.object({
+  code: z.string().refine((code): code is MessageCode => Object.hasOwn(ENGLISH, code)),
   values: z.array(z.unknown()),
 });
 
@@ -39,7 +39,7 @@ const jobSchema = z.object({
       'not_told',
     ])
     .nullable(),
-  detail: z.union([z.string(), saidSchema]).nullable(),
+  detail: z.union([z.string(), localizedMessageSchema]).nullable(),
   file: z.string().nullable(),
   at: z.number(),
 });
@@ -92,7 +92,7 @@ export class Records {
   }
 
   private readonly refuse = (error: NodeJS.ErrnoException): never => {
-    throw told('queue_unwritable', this.folder, error.code ?? String(error));
+    throw appError('queue_unwritable', this.folder, error.code ?? String(error));
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Paper, PrinterView } from '../../shared/api/printing';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 
 /** The state of a job that a spooler knows. */
 export type SpooledState =
@@ -9,7 +9,7 @@ export type SpooledState =
 export type Submitted =
   | { readonly kind: 'taken' }
   /** Certainly nothing was printed. */
-  | { readonly kind: 'refused'; readonly detail: Said | string }
+  | { readonly kind: 'refused'; readonly detail: LocalizedMessage | string }
   /** The spooler may have taken it. */
   | { readonly kind: 'unclear' };
 

@@ -54,11 +54,11 @@ export function qr(code: string, x: number, y: number, side: number): string {
 }
 
 /** The greatest possible width of a text, in font sizes. */
-export function widthOf(content: string): number {
-  return [...content].reduce((sum, letter) => sum + advanceOf(letter), 0);
+export function measureText(content: string): number {
+  return [...content].reduce((sum, letter) => sum + letterWidth(letter), 0);
 }
 
-function advanceOf(letter: string): number {
+function letterWidth(letter: string): number {
   // An accent adds no width.
   const hundredths = ADVANCES[letter.normalize('NFKD').codePointAt(0)! - FIRST];
   return hundredths === undefined ? WIDEST : hundredths / 100;
@@ -73,7 +73,7 @@ export function fitted(
   spacing = 0,
 ): { readonly size: number; readonly content: string } {
   const room = width - spacing * content.length;
-  const type = Math.min(size, Math.floor(room / widthOf(content)));
+  const type = Math.min(size, Math.floor(room / measureText(content)));
   return type >= least ? { size: type, content } : { size: least, content: shortened(content, width, least, spacing) };
 }
 
@@ -88,7 +88,7 @@ export function wrapped(
   const words = name.split(/\s+/).filter((word) => word !== '');
   for (let type = size; type > least; type -= 2) {
     const lines = broken(words, width / type);
-    if (words.every((word) => widthOf(word) * type <= width) && lines.length * type * LEADING <= height)
+    if (words.every((word) => measureText(word) * type <= width) && lines.length * type * LEADING <= height)
       return { size: type, leading: type * LEADING, lines };
   }
   const leading = least * LEADING;
@@ -100,7 +100,7 @@ export function wrapped(
 }
 
 function shortened(content: string, width: number, size: number, spacing = 0): string {
-  const wide = (text_: string) => widthOf(text_) * size + spacing * text_.length;
+  const wide = (text_: string) => measureText(text_) * size + spacing * text_.length;
   if (wide(content) <= width) return content;
   const letters = [...content];
   while (letters.length > 0 && wide(`${letters.join('')}…`) > width) letters.pop();
@@ -112,11 +112,11 @@ function broken(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {
     const last = lines.at(-1)!;
-    if (last === '' || widthOf(`${last} ${word}`) > width) {
+    if (last === '' || measureText(`${last} ${word}`) > width) {
       if (last !== '') lines.push('');
       for (const letter of word) {
         const line_ = lines.at(-1)!;
-        if (widthOf(line_ + letter) > width) lines.push(letter);
+        if (measureText(line_ + letter) > width) lines.push(letter);
         else lines[lines.length - 1] = line_ + letter;
       }
     } else lines[lines.length - 1] = `${last} ${word}`;

@@ -2,7 +2,7 @@ import type { PrintLanguage } from '../../shared/api/printing';
 import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
 
 /** The fixed texts on tickets and receipts. */
-export interface Words {
+export interface PrintTexts {
   readonly locale: string;
   readonly admit: string;
   readonly copy: (n: number) => string;
@@ -28,7 +28,7 @@ export interface Words {
   readonly rounding: string;
 }
 
-export const WORDS: Readonly<Record<PrintLanguage, Words>> = {
+export const PRINT_TEXTS: Readonly<Record<PrintLanguage, PrintTexts>> = {
   en: {
     locale: 'en-US',
     admit: 'Admit one',
@@ -82,20 +82,20 @@ export const WORDS: Readonly<Record<PrintLanguage, Words>> = {
 };
 
 /** Cents in the site's currency. Free tickets say so. */
-export function money(cents: number, currency: string, words: Words): string {
+export function money(cents: number, currency: string, words: PrintTexts): string {
   return cents === 0 ? words.free : amount(cents, currency, words);
 }
 
-export function amount(cents: number, currency: string, { locale }: Words): string {
+export function amount(cents: number, currency: string, { locale }: PrintTexts): string {
   return new Intl.NumberFormat(locale, moneyFormat(currency)).format(cents / centsPerUnit(currency));
 }
 
-export function dateOf(at: string | number, timeZone: string, { locale }: Words): string {
+export function formatDate(at: string | number, timeZone: string, { locale }: PrintTexts): string {
   return new Intl.DateTimeFormat(locale, { timeZone, weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' }).format(
     new Date(at),
   );
 }
 
-export function timeOf(at: string | number, timeZone: string, { locale }: Words): string {
+export function formatTime(at: string | number, timeZone: string, { locale }: PrintTexts): string {
   return new Intl.DateTimeFormat(locale, { timeZone, hour: 'numeric', minute: '2-digit' }).format(new Date(at));
 }

@@ -1,7 +1,7 @@
 import type { PrintLanguage } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { box, escapeXml, fitted, INK, line, PAPER, qr, type Style, text, widthOf, wrapped } from './svg';
-import { dateOf, money, timeOf, WORDS, type Words } from './texts';
+import { box, escapeXml, fitted, INK, line, measureText, PAPER, qr, type Style, text, wrapped } from './svg';
+import { formatDate, formatTime, money, PRINT_TEXTS, type PrintTexts } from './texts';
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;
@@ -39,10 +39,10 @@ export interface TicketDrawing {
 
 /** A ticket of 80 x 127 mm: event, date and price above the tear line, and what the gate needs below it. */
 export function ticketSvg(drawing: TicketDrawing): string {
-  const words = WORDS[drawing.language];
+  const words = PRINT_TEXTS[drawing.language];
   const { item, number } = drawing;
   const label = escapeXml(`${words.ticket} ${number}, ${item.eventName}`);
-  const parts = [
+  const deps = [
     box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
     head(drawing, words),
     facts(drawing, words),
@@ -50,16 +50,16 @@ export function ticketSvg(drawing: TicketDrawing): string {
     stub(drawing, words),
     drawing.sale.status === 'live' ? '' : voidStamp(words),
   ];
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${parts.join('')}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${deps.join('')}</svg>`;
 }
 
 /** The black field with the event's name, to be seen across a counter. */
-function head({ sale, item, copy, site }: TicketDrawing, words: Words): string {
+function head({ sale, item, copy, site }: TicketDrawing, words: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
   const live = sale.status === 'live';
   const mark = (live ? (copy === 0 ? words.admit : words.copy(copy)) : words.void).toUpperCase();
   const marked = !live || copy > 0;
-  const width = marked ? widthOf(mark) * 30 + mark.length * 3 + 40 : widthOf(mark) * 25 + mark.length * 3;
+  const width = marked ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
   const pill = marked
     ? box(WIDTH - MARGIN - width, 46, width, 56, `rx="28" fill="${PAPER}"`) +
       text(WIDTH - MARGIN - width / 2, 85, 30, mark, { anchor: 'middle', weight: 800, spacing: 3 })
@@ -80,9 +80,9 @@ function head({ sale, item, copy, site }: TicketDrawing, words: Words): string {
 }
 
 /** Date, time, category and price, each with a label. */
-function facts({ item, site }: TicketDrawing, words: Words): string {
-  const date = item.starts === null ? words.open : dateOf(item.starts, site.timeZone, words);
-  const time = item.starts === null ? '' : timeOf(item.starts, site.timeZone, words);
+function facts({ item, site }: TicketDrawing, words: PrintTexts): string {
+  const date = item.starts === null ? words.open : formatDate(item.starts, site.timeZone, words);
+  const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, words);
   const price = money(item.price, site.currency, words);
   const right = 530;
   const field = (x: number, y: number, name: string, value: string, width: number, weight: number) =>
@@ -106,7 +106,7 @@ function tear(): string {
   );
 }
 
-function stub({ sale, item, number, code, copy }: TicketDrawing, words: Words): string {
+function stub({ sale, item, number, code, copy }: TicketDrawing, words: PrintTexts): string {
   const left = MARGIN + QR_SIZE + 34;
   const width = WIDTH - MARGIN - left;
   const top = 752;
@@ -115,7 +115,7 @@ function stub({ sale, item, number, code, copy }: TicketDrawing, words: Words): 
     text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + oneLine(left, y + 38, value, width, 34, 20, { weight: 700 });
   const mark = sale.status !== 'live' ? words.void : copy > 0 ? words.copy(copy) : null;
   const which = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
-  const event = fitted(item.event, INNER - widthOf(which) * 21, 21, 21).content;
+  const event = fitted(item.event, INNER - measureText(which) * 21, 21, 21).content;
   return [
     qr(code, MARGIN - 18, top - 18, QR_SIZE + 36),
     text(left, top + 22, 20, words.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
@@ -130,7 +130,7 @@ function stub({ sale, item, number, code, copy }: TicketDrawing, words: Words): 
 }
 
 /** Across the whole paper, so that nobody takes it for a valid ticket. */
-export function voidStamp(words: Words): string {
+export function voidStamp(words: PrintTexts): string {
   const { size, content } = fitted(words.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }

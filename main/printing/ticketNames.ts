@@ -18,7 +18,7 @@ interface Mark {
   readonly void: boolean;
 }
 
-export function markOf(sale: SaleView, { event, number }: TicketName): Mark | null {
+export function ticketMark(sale: SaleView, { event, number }: TicketName): Mark | null {
   for (const item of sale.items) {
     const place = item.event === event ? item.tickets.indexOf(number) : -1;
     if (place >= 0) return { claims: item.printed[place]!, confirmed: item.confirmed[place]!, void: item.states[place] === 'void' };
@@ -27,11 +27,11 @@ export function markOf(sale: SaleView, { event, number }: TicketName): Mark | nu
 }
 
 export function isVoid(sale: SaleView, ticket: TicketName): boolean {
-  return markOf(sale, ticket)?.void !== false;
+  return ticketMark(sale, ticket)?.void !== false;
 }
 
 /** The ticket was refunded, or somebody has claimed it after this job did, and has printed it. */
 export function isSettled(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
-  const mark = markOf(sale, ticket);
+  const mark = ticketMark(sale, ticket);
   return mark === null || mark.void || (mark.confirmed && mark.claims > (ticket.copy ?? -1) + 1);
 }

@@ -17,7 +17,7 @@ export interface CsvFormat {
 
 /** Makes a CSV file (RFC 4180) that a spreadsheet opens correctly. Text that it would run as a formula is made harmless. */
 export class CsvTable {
-  private readonly parts: string[] = [BYTE_ORDER_MARK];
+  private readonly deps: string[] = [BYTE_ORDER_MARK];
   private count = -1;
 
   constructor(
@@ -34,11 +34,11 @@ export class CsvTable {
 
   add(rows: readonly (readonly CsvCell[])[]): void {
     this.count += rows.length;
-    this.parts.push(rows.map((row) => `${row.map((cell) => this.quoted(cell)).join(this.separator)}${LINE_END}`).join(''));
+    this.deps.push(rows.map((row) => `${row.map((cell) => this.quoted(cell)).join(this.separator)}${LINE_END}`).join(''));
   }
 
   text(): string {
-    return this.parts.join('');
+    return this.deps.join('');
   }
 
   /** Where the comma is the decimal mark, spreadsheets expect another separator. */

@@ -23,15 +23,15 @@ export type CsvColumn = (typeof SALE_COLUMNS | typeof REPORT_COLUMNS | typeof SH
 export type ReportPart = 'total' | 'event' | 'category' | 'hour' | 'kiosk' | 'clerk' | 'payment';
 
 /** The texts of a CSV file, and how its language writes numbers. */
-export interface CsvWords {
+export interface CsvTexts {
   readonly decimalComma: boolean;
   readonly columns: Readonly<Record<CsvColumn, string>>;
-  readonly parts: Readonly<Record<ReportPart, string>>;
+  readonly deps: Readonly<Record<ReportPart, string>>;
   readonly statuses: Readonly<Record<SaleStatus, string>>;
   readonly payments: Readonly<Record<PaymentKind, string>>;
 }
 
-export const CSV_WORDS: Readonly<Record<PrintLanguage, CsvWords>> = {
+export const CSV_TEXTS: Readonly<Record<PrintLanguage, CsvTexts>> = {
   en: {
     decimalComma: false,
     columns: {
@@ -81,7 +81,7 @@ export const CSV_WORDS: Readonly<Record<PrintLanguage, CsvWords>> = {
       cashReported: 'cash reported since',
       cardReported: 'card reported since',
     },
-    parts: {
+    deps: {
       total: 'total',
       event: 'event',
       category: 'category',
@@ -142,7 +142,7 @@ export const CSV_WORDS: Readonly<Record<PrintLanguage, CsvWords>> = {
       cashReported: 'bar, seither gemeldet',
       cardReported: 'Karte, seither gemeldet',
     },
-    parts: {
+    deps: {
       total: 'Summe',
       event: 'Veranstaltung',
       category: 'Kategorie',

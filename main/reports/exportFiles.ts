@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Exported } from '../../shared/api/ipc';
 import type { CsvFile } from '../../shared/api/reports';
-import { told } from '../../shared/i18n/messages';
+import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
 
 /** Most files with the same name. */
@@ -22,9 +22,9 @@ export async function writeFresh(folder: string, name: string, contents: string 
       if (await writeNew(file, contents)) return file;
     }
   } catch (error) {
-    throw told('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
+    throw appError('export_unwritable', folder, (error as NodeJS.ErrnoException).code ?? String(error));
   }
-  throw told('export_crowded', NAMES_MAX, folder);
+  throw appError('export_crowded', NAMES_MAX, folder);
 }
 
 async function writeNew(file: string, contents: string | Uint8Array): Promise<boolean> {

@@ -6,14 +6,14 @@ import type { ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
-import { CSV_WORDS, type CsvColumn, type CsvWords, REPORT_COLUMNS, type ReportPart, SALE_COLUMNS, SHIFT_COLUMNS } from './csvTexts';
+import { CSV_TEXTS, type CsvColumn, type CsvTexts, REPORT_COLUMNS, type ReportPart, SALE_COLUMNS, SHIFT_COLUMNS } from './csvTexts';
 
 /** Sales per page while a file is written. */
 const PAGE_SALES = 200;
 /** Most shifts in one file: several seasons. */
 const SHIFTS_MAX = 100_000;
 
-export interface ExportParts {
+export interface ExportDeps {
   readonly site: string;
   readonly locality: Pick<Locality, 'currency' | 'timeZone'>;
   readonly search: (query: SearchQuery) => Promise<SearchPage>;
@@ -22,41 +22,41 @@ export interface ExportParts {
 }
 
 /** Makes a CSV file for the spreadsheet of a language. Times are local. */
-export async function exportCsv(query: ExportQuery, language: PrintLanguage, parts: ExportParts): Promise<CsvFile> {
-  const table = await tableOf(query, CSV_WORDS[language], parts);
-  return { name: `${parts.site}-${query.what}.csv`, text: table.text(), rows: table.rows };
+export async function exportCsv(query: ExportQuery, language: PrintLanguage, deps: ExportDeps): Promise<CsvFile> {
+  const table = await buildTable(query, CSV_TEXTS[language], deps);
+  return { name: `${deps.site}-${query.what}.csv`, text: table.text(), rows: table.rows };
 }
 
-async function tableOf(query: ExportQuery, words: CsvWords, parts: ExportParts): Promise<CsvTable> {
+async function buildTable(query: ExportQuery, words: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
   switch (query.what) {
     case 'sales':
-      return salesTable(query.query, words, parts);
+      return salesTable(query.query, words, deps);
     case 'report': {
-      const table = tableWith(REPORT_COLUMNS, words, parts);
-      table.add(reportRows(await parts.report(query.query), words));
+      const table = tableWith(REPORT_COLUMNS, words, deps);
+      table.add(reportRows(await deps.report(query.query), words));
       return table;
     }
     case 'shifts': {
-      const table = tableWith(SHIFT_COLUMNS, words, parts);
-      table.add(parts.shifts(null, SHIFTS_MAX).map(shiftRow));
+      const table = tableWith(SHIFT_COLUMNS, words, deps);
+      table.add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
       return table;
     }
   }
 }
 
-function tableWith(columns: readonly CsvColumn[], words: CsvWords, { locality }: ExportParts): CsvTable {
+function tableWith(columns: readonly CsvColumn[], words: CsvTexts, { locality }: ExportDeps): CsvTable {
   return new CsvTable(
     columns.map((column) => words.columns[column]),
     { ...locality, decimalComma: words.decimalComma },
   );
 }
 
-async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, words: CsvWords, parts: ExportParts): Promise<CsvTable> {
-  const table = tableWith(SALE_COLUMNS, words, parts);
+async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, words: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
+  const table = tableWith(SALE_COLUMNS, words, deps);
   let before: number | null = null;
   do {
-    const page: SearchPage = await parts.search({ ...query, limit: PAGE_SALES, ...(before === null ? {} : { before }) });
-    table.add(page.sales.flatMap((sale) => linesOf(sale, words)));
+    const page: SearchPage = await deps.search({ ...query, limit: PAGE_SALES, ...(before === null ? {} : { before }) });
+    table.add(page.sales.flatMap((sale) => toCsvRows(sale, words)));
     before = page.next;
     // Let other work run between pages.
     await setImmediate();
@@ -65,7 +65,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, words: C
 }
 
 /** One row per category, and one more for each refund of its tickets. */
-function linesOf(sale: SaleView, words: CsvWords): CsvCell[][] {
+function toCsvRows(sale: SaleView, words: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const left = item.tickets.filter((_, place) => item.states[place] !== 'void');
     const undone = sale.undone.flatMap((undoing) =>
@@ -99,9 +99,9 @@ function linesOf(sale: SaleView, words: CsvWords): CsvCell[][] {
   });
 }
 
-function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, words: CsvWords): CsvCell[][] {
+function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, words: CsvTexts): CsvCell[][] {
   const row = (by: ReportPart, of: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
-    words.parts[by],
+    words.deps[by],
     of,
     name,
     figures.sales,

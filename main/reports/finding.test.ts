@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import type { Command } from '../../shared/log/values';
 import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
@@ -71,7 +71,7 @@ function partsOf(tickets: Tickets) {
     tickets: () => tickets,
     readCode: (text: string) => {
       const [word, sale = '', secret = 0] = text.split(' ');
-      if (word !== 'code') return { ok: false, why: said('code_unreadable') } as const;
+      if (word !== 'code') return { ok: false, why: localized('code_unreadable') } as const;
       return { ok: true, event: 'match', number: 1, sale, secret: Number(secret) } as const;
     },
   };
@@ -81,7 +81,7 @@ function totalsOf(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
   return new SalesTotals({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
 }
 
-function exportParts(tickets: Tickets): Parameters<typeof exportCsv>[2] {
+function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
   const salesTotals = totalsOf(() => tickets);
   return {
     site: 'ucsb',
@@ -390,14 +390,14 @@ describe('reports', () => {
 
   it("use the hours of the site's time zone", () => {
     const at = Date.UTC(2026, 10, 28, 19, 50);
-    expect(new Hours(() => 'America/Los_Angeles').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19));
-    expect(new Hours(() => 'Asia/Kolkata').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
-    expect(new Hours(() => 'Asia/Kathmandu').startOf(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
+    expect(new Hours(() => 'America/Los_Angeles').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19));
+    expect(new Hours(() => 'Asia/Kolkata').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 30));
+    expect(new Hours(() => 'Asia/Kathmandu').hourStart(at)).toBe(Date.UTC(2026, 10, 28, 19, 15));
   });
 
   it('count the repeated hour at the end of summer time separately', async () => {
     const hours = new Hours(() => 'America/Los_Angeles');
-    const at = (utc: string) => hours.startOf(Date.parse(utc));
+    const at = (utc: string) => hours.hourStart(Date.parse(utc));
     expect(at('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
     expect(at('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
     const base = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
@@ -428,20 +428,20 @@ describe('reports', () => {
     apply(tickets, { op: 'shift', requestId: 's6', ...ann, at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
     apply(tickets, { op: 'shift', requestId: 's7', ...ann, at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
     apply(tickets, { op: 'cancel', requestId: 'c8', ...ann, at: 7_000, target: 'r3' });
-    const parts = exportParts(tickets);
-    expect((await exportCsv({ what: 'shifts' }, 'en', parts)).text.split('\r\n')[1]).toBe(
+    const deps = exportDeps(tickets);
+    expect((await exportCsv({ what: 'shifts' }, 'en', deps)).text.split('\r\n')[1]).toBe(
       '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
     );
-    expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).text.split('\r\n')[1]).toBe(
+    expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).text.split('\r\n')[1]).toBe(
       `\t4.1,1970-01-01 00:00:03,1,ann,1,refunded,card,match,Event match,Adult,2,\t3-4,12.00,24.00,r4,1970-01-01 00:00:04,ann,eve,"'=late, ""rain"""`,
     );
   });
 
   it('contain all sales that match the search, however many pages these are', async () => {
     const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
-    const parts = exportParts(play(Array.from({ length: 450 }, (_, at) => ({ ...base, at }))));
-    expect((await exportCsv({ what: 'sales', query: {} }, 'en', parts)).rows).toBe(450);
-    expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', parts)).rows).toBe(10);
+    const deps = exportDeps(play(Array.from({ length: 450 }, (_, at) => ({ ...base, at }))));
+    expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).rows).toBe(450);
+    expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', deps)).rows).toBe(10);
   });
 
   it('contain each offline sale that matches the search once, before the sales of the log', async () => {
@@ -467,15 +467,15 @@ describe('reports', () => {
       { ...base, end: 'live' },
       { ...base, end: 'void' },
     ]);
-    const parts = exportParts(tickets);
-    const sales = await exportCsv({ what: 'sales', query: {} }, 'en', parts);
+    const deps = exportDeps(tickets);
+    const sales = await exportCsv({ what: 'sales', query: {} }, 'en', deps);
     expect(sales).toMatchObject({ name: 'ucsb-sales.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
       '\t3.1,1970-01-01 00:00:00,1,ann,,refunded,card,gala,Event gala,Adult,2,\t3-4,12.00,24.00,r3,1970-01-01 01:00:00,max,,',
     );
     expect(lines[4]).toBe('\t2.1,1970-01-01 00:00:00,1,ann,,live,card,match,Event match,Child,1,\t1,5.00,5.00,r2,,,,');
-    const report = await exportCsv({ what: 'report', query: {} }, 'en', parts);
+    const report = await exportCsv({ what: 'report', query: {} }, 'en', deps);
     expect(report.text.split('\r\n').slice(1)).toEqual([
       'total,,,2,6,58.00,1,3,29.00',
       'event,match,Event match,2,2,10.00,1,1,5.00',
@@ -496,14 +496,14 @@ describe('reports', () => {
       'payment,split,cash and card,0,0,0.00,0,0,0.00',
       '',
     ]);
-    expect(await exportCsv({ what: 'shifts' }, 'en', parts)).toMatchObject({ rows: 0 });
+    expect(await exportCsv({ what: 'shifts' }, 'en', deps)).toMatchObject({ rows: 0 });
     // For a German spreadsheet.
-    const german = (await exportCsv({ what: 'sales', query: {} }, 'de', parts)).text.split('\r\n');
+    const german = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
     expect(german[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund$/);
     expect(german[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');
-    const table = (await exportCsv({ what: 'report', query: {} }, 'de', parts)).text;
+    const table = (await exportCsv({ what: 'report', query: {} }, 'de', deps)).text;
     expect(table).toContain('\r\nSumme;;;2;6;58,00;1;3;29,00\r\n');
     expect(table).toMatch(/\r\nZahlungsart;card;Karte;/);
-    expect((await exportCsv({ what: 'shifts' }, 'de', parts)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
+    expect((await exportCsv({ what: 'shifts' }, 'de', deps)).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });
 });

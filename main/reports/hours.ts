@@ -13,7 +13,7 @@ export class Hours {
   constructor(private readonly timeZone: () => string) {}
 
   /** Start of the hour that contains `at`; both in ms since 1970. */
-  startOf(at: number): number {
+  hourStart(at: number): number {
     const quarter = Math.floor(at / QUARTER_MS);
     const known = this.starts.get(quarter);
     if (known !== undefined) return known;

@@ -8,12 +8,12 @@ import type { History } from '../history/history';
 import type { Tickets } from '../tickets';
 import { exportCsv } from './exports';
 import type { SalesTotals } from './salesTotals';
-import { type SearchParts, searchSales } from './search';
+import { type SearchDeps, searchSales } from './search';
 
 /** Most membership changes on the screen; a site has a handful per season. */
 const CHANGES_MAX = 100;
 
-export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
+export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
   readonly tickets: () => Tickets;
   readonly history: Pick<History, 'range'>;
   readonly salesTotals: SalesTotals;
@@ -24,35 +24,35 @@ export interface ReportsParts extends Pick<SearchParts, 'unreported'> {
 
 /** Looks up sales, reports, shifts and membership changes. The window's route table says who may see them. */
 export class Reports {
-  constructor(private readonly parts: ReportsParts) {}
+  constructor(private readonly deps: ReportsDeps) {}
 
   async search(query: SearchQuery): Promise<SearchPage> {
-    return searchSales(query, this.parts);
+    return searchSales(query, this.deps);
   }
 
   async report(query: ReportQuery): Promise<SalesReport> {
-    return this.parts.salesTotals.report(query);
+    return this.deps.salesTotals.report(query);
   }
 
   /** The column names are in this language. */
   async exportCsv(query: ExportQuery, language: PrintLanguage): Promise<CsvFile> {
     return exportCsv(query, language, {
-      site: this.parts.site,
-      locality: this.parts.locality(),
+      site: this.deps.site,
+      locality: this.deps.locality(),
       search: (what) => this.search(what),
-      report: (what) => this.parts.salesTotals.report(what),
-      shifts: (before, limit) => this.parts.tickets().shifts.list(before, limit),
+      report: (what) => this.deps.salesTotals.report(what),
+      shifts: (before, limit) => this.deps.tickets().shifts.list(before, limit),
     });
   }
 
   /** Open and closed shifts below number `before`, newest first. */
   shifts(before: number | null, limit: number): readonly ShiftView[] {
-    return this.parts.tickets().shifts.list(before, limit);
+    return this.deps.tickets().shifts.list(before, limit);
   }
 
   /** Newest first, with details from the log as far as it is available. */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
-    const entries = [...this.parts.tickets().memberships].reverse().slice(0, CHANGES_MAX);
+    const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
     return Promise.all(
       entries.map(async ({ slot, kind, members, generation }): Promise<MembershipChange> => {
         const command = await this.commandAt(slot);
@@ -71,7 +71,7 @@ export class Reports {
   }
 
   private async commandAt(slot: Slot) {
-    const [entry] = await this.parts.history.range(slot, slot);
+    const [entry] = await this.deps.history.range(slot, slot);
     return entry?.slot === slot ? entry.commands[0] : undefined;
   }
 }

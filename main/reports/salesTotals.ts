@@ -27,7 +27,7 @@ type Line = SaleFacts['lines'][number];
 
 type Mutable = { -readonly [K in keyof Figures]: Figures[K] };
 
-export interface TotalsParts {
+export interface TotalsDeps {
   readonly tickets: () => Tickets;
   readonly hours: Hours;
   /** The name of a kiosk. */
@@ -46,7 +46,7 @@ export class SalesTotals {
   private corrections = 0;
   private running: Promise<void> = Promise.resolve();
 
-  constructor(private readonly parts: TotalsParts) {}
+  constructor(private readonly deps: TotalsDeps) {}
 
   /** Reports on the whole hours that begin within the requested time. */
   report(query: ReportQuery): Promise<SalesReport> {
@@ -63,7 +63,7 @@ export class SalesTotals {
 
   private async catchUp(): Promise<void> {
     for (let left = SLICE; ; left -= 1) {
-      const tickets = this.parts.tickets();
+      const tickets = this.deps.tickets();
       if (tickets !== this.counted || tickets.sales.corrections !== this.corrections) this.restart(tickets);
       if (this.sale < tickets.sales.count) this.count(tickets);
       else if (this.undone < tickets.undone.count) this.countBack(tickets);
@@ -99,12 +99,12 @@ export class SalesTotals {
     else {
       const refunds = tickets.undone.ofSale(undone.sale);
       const soFar = refunds.slice(0, refunds.findIndex(({ places }) => places[0] === undone.places[0]) + 1).flatMap(({ places }) => places);
-      const refunded = partOf(facts.lines, (place) => undone.places.includes(place));
+      const refunded = selectLines(facts.lines, (place) => undone.places.includes(place));
       this.add(
         { ...facts, lines: refunded },
         undone,
         'back',
-        partOf(facts.lines, (place) => !soFar.includes(place)),
+        selectLines(facts.lines, (place) => !soFar.includes(place)),
       );
     }
   }
@@ -119,7 +119,7 @@ export class SalesTotals {
     side: 1 | -1 | 'back',
     left: readonly Line[] = [],
   ): void {
-    const hour = this.parts.hours.startOf(where.at);
+    const hour = this.deps.hours.hourStart(where.at);
     for (const line of lines) {
       const { event, category, tickets, cents } = line;
       const cell = this.cell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
@@ -150,7 +150,7 @@ export class SalesTotals {
   }
 
   private async addUp({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<SalesReport> {
-    const tickets = this.parts.tickets();
+    const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const only = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
     const totals = nothing();
@@ -187,7 +187,7 @@ export class SalesTotals {
         return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? nothing()), categories: known }];
       }),
       hours: hours.list((a, b) => a - b).map(([start, figures]) => ({ from: start, ...figures })),
-      kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.parts.kioskName(kiosk), ...figures })),
+      kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
       clerks: clerks
         .list((a, b) => (a < b ? -1 : 1))
         .map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
@@ -197,15 +197,15 @@ export class SalesTotals {
 }
 
 /** Only these tickets, by their indexes in the sale. */
-function partOf(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
+function selectLines(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
   let first = 0;
-  const parts = lines.map((line) => {
+  const deps = lines.map((line) => {
     const start = first;
     first += line.tickets;
     const tickets = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isWanted).length;
     return { ...line, tickets, cents: (line.cents / line.tickets) * tickets };
   });
-  return parts.filter(({ tickets }) => tickets > 0);
+  return deps.filter(({ tickets }) => tickets > 0);
 }
 
 class Groups<K> {

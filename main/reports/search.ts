@@ -9,7 +9,7 @@ import { SaleMatcher, type Tickets } from '../tickets';
 const SLICE_ROWS = 5_000;
 const NUMBER = /^\d{1,7}$/;
 
-export interface SearchParts {
+export interface SearchDeps {
   readonly tickets: () => Tickets;
   /** The sales that only this kiosk's ledger has, oldest first; by default none. They come before the first page. */
   readonly unreported?: () => readonly SaleView[];
@@ -17,7 +17,7 @@ export interface SearchParts {
 }
 
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code or a request id. */
-export async function searchSales(query: SearchQuery, { tickets: current, readCode, unreported }: SearchParts): Promise<SearchPage> {
+export async function searchSales(query: SearchQuery, { tickets: current, readCode, unreported }: SearchDeps): Promise<SearchPage> {
   const begun = performance.now();
   const tickets = current();
   const own = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
@@ -50,14 +50,14 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
 /** The sale with this id, request id or ticket code. */
 function named(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
   if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
-  const ofRequest = tickets.saleOf(text);
+  const ofRequest = tickets.findSaleByRequest(text);
   if (ofRequest !== null) return ofRequest;
   const code = readCode(text);
-  return code.ok && code.secret === tickets.secretOf(code.sale) ? tickets.sale(code.sale) : null;
+  return code.ok && code.secret === tickets.saleSecret(code.sale) ? tickets.sale(code.sale) : null;
 }
 
 /** Whether the text of a search fits a sale that is in no table. */
-function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchParts['readCode']): boolean {
+function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;
   const code = readCode(text);

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DELAYED_MS } from '../../shared/api/actions';
-import type { Answer, Reason } from '../../shared/api/responses';
+import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/log/values';
 import { Actions, RETRY_MS, type Resubmit } from './actions';
 
@@ -11,9 +11,9 @@ const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
 const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
 const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
-const DONE = { ok: true } as Answer;
+const DONE = { ok: true } as Response;
 const everybody = () => true;
-const refusal = (reason: Reason): Answer => ({ ok: false, op: 'shift', reason, message: '' });
+const refusal = (reason: Reason): Response => ({ ok: false, op: 'shift', reason, message: '' });
 
 let file: string;
 beforeEach(() => {
@@ -28,15 +28,15 @@ afterEach(() => {
 const saved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
 /** The outbox of a new process. Its retries get these responses, one after the other. */
-function start(...retries: Answer[]) {
+function start(...retries: Response[]) {
   const resubmit = vi.fn<Resubmit>(async () => retries.shift()!);
   const actions = new Actions(file, resubmit, () => undefined);
   actions.restore();
-  const run = (command: Command, send: () => Answer | Promise<Answer>) =>
+  const run = (command: Command, send: () => Response | Promise<Response>) =>
     actions.run(command.requestId, command, async () => (await actions.save(command)) ?? send());
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
   const inFlight = (command: Command) =>
-    new Promise<(response: Answer) => Promise<Answer>>((sent) => {
+    new Promise<(response: Response) => Promise<Response>>((sent) => {
       const outcome = run(
         command,
         () =>

@@ -2,13 +2,13 @@ import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { ActionsView } from '../../shared/api/actions';
 import { DELAYED_MS } from '../../shared/api/actions';
-import type { Answer, ProgressAnswer, Reason, Refusal } from '../../shared/api/responses';
+import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
 import type { RequestId } from '../../shared/commands/fields';
-import { type Said, said, saidOf, say, wordsOf } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { type Command, commandSchema } from '../../shared/log/values';
 import { commandView } from '../history/logEntryView';
 import { writeDurably } from '../storage/files';
-import { contentsOf } from '../tickets';
+import { commandFingerprint } from '../tickets';
 import { refusing } from './handlers/responses';
 
 /** The shortest time from one attempt to the next. */
@@ -17,10 +17,10 @@ export const RETRY_MS = 500;
 /** These refusals come from this kiosk, not from the log. They say nothing about earlier attempts. */
 const LOCAL_REASONS: ReadonlySet<Reason> = new Set(['timeout', 'no_majority', 'faulty']);
 
-type OnProgress = (progress: ProgressAnswer) => void;
+type OnProgress = (progress: ProgressResponse) => void;
 
 /** Submits a saved command again. `restored` means that an earlier process saved it. */
-export type Resubmit = (command: Command, restored: boolean, onProgress: OnProgress) => Promise<Answer>;
+export type Resubmit = (command: Command, restored: boolean, onProgress: OnProgress) => Promise<Response>;
 
 interface Action {
   readonly clerk: string;
@@ -32,9 +32,9 @@ interface Action {
   /** The first write of the command has not succeeded yet. */
   unsaved?: boolean;
   delayed: boolean;
-  progress: ProgressAnswer | null;
-  response: Answer | null;
-  readonly outcome: Promise<Answer>;
+  progress: ProgressResponse | null;
+  response: Response | null;
+  readonly outcome: Promise<Response>;
 }
 
 /**
@@ -44,7 +44,7 @@ interface Action {
  */
 export class Actions extends EventEmitter<{ change: [] }> {
   /** Set if the actions of an earlier process were lost. */
-  warning: Said | null = null;
+  warning: LocalizedMessage | null = null;
   private readonly byId = new Map<RequestId, Action>();
   private version = 0;
   private writing: Promise<unknown> = Promise.resolve();
@@ -68,10 +68,14 @@ export class Actions extends EventEmitter<{ change: [] }> {
    * Runs a request and resolves with its final response, however long that takes. A repeated id gets the response of the first request.
    * @param attempt makes the first attempt. It must call `save` before it sends a command.
    */
-  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, attempt: (onProgress: OnProgress) => Promise<Answer>): Promise<Answer> {
+  async run(
+    id: RequestId,
+    request: Pick<Action, 'clerk' | 'op'>,
+    attempt: (onProgress: OnProgress) => Promise<Response>,
+  ): Promise<Response> {
     const action = this.byId.get(id) ?? this.add(id, request, attempt);
     if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
-    return refusing(request.op, id)('id_reused', say('id_reused', id));
+    return refusing(request.op, id)('id_reused', messageFields('id_reused', id));
   }
 
   /**
@@ -82,14 +86,14 @@ export class Actions extends EventEmitter<{ change: [] }> {
     const action = this.byId.get(command.requestId);
     if (action?.command !== null) return null;
     const refuse = refusing(action.op, command.requestId);
-    if (this.repeatsOpenAction(command)) return refuse('no_majority', say('still_checking'));
+    if (this.repeatsOpenAction(command)) return refuse('no_majority', messageFields('still_checking'));
     Object.assign(action, { command, durable: true, unsaved: true });
     setTimeout(() => this.byId.get(command.requestId) === action && this.update(action, { delayed: true }), DELAYED_MS).unref();
     const failure = await this.write();
     if (failure !== null) action.durable = false;
     else action.unsaved = false;
     if (command.op === 'cancel') this.notify();
-    return failure === null ? null : refuse('faulty', say('action_unsaved', failure));
+    return failure === null ? null : refuse('faulty', messageFields('action_unsaved', failure));
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
@@ -118,7 +122,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   /** Registers an action and starts it. @param attempt null for an action of an earlier process */
   private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, attempt: Parameters<Actions['run']>[2] | null): Action {
     const outcome = Promise.resolve().then(async () => {
-      const onProgress = (progress: ProgressAnswer) => this.update(action, { progress, delayed: true });
+      const onProgress = (progress: ProgressResponse) => this.update(action, { progress, delayed: true });
       const first = attempt === null ? null : await this.tryOnce(id, action, () => attempt(onProgress));
       const response = await this.complete(action, first, onProgress);
       if (action.command === null || op === 'cancel') this.forget(id, action);
@@ -131,7 +135,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
   }
 
   /** Returns the final response. @param first the response to the first attempt; null if an earlier process made that attempt */
-  private async complete(action: Action, first: Answer | null, onProgress: OnProgress): Promise<Answer> {
+  private async complete(action: Action, first: Response | null, onProgress: OnProgress): Promise<Response> {
     if (first !== null && !action.durable) return first;
     if (first?.ok === false && first.reason !== 'timeout' && !isFinal(first)) {
       // The command never left this kiosk. That is final only once no restart can send it.
@@ -148,25 +152,25 @@ export class Actions extends EventEmitter<{ change: [] }> {
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
       response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, first === null, onProgress));
       // The log forgets old responses. After a restart, "too old" does not mean that nothing was done.
-      if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...say('outcome_forgotten') };
+      if (first === null && !response.ok && response.reason === 'expired') return { ...response, ...messageFields('outcome_forgotten') };
       if (!isFinal(response)) await pause;
     }
   }
 
   /** Makes one attempt, and never throws. A saved command may have been sent before an error, so that counts as a timeout. */
-  private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Answer>): Promise<Answer> {
+  private async tryOnce(id: RequestId, action: Action, attempt: () => Promise<Response>): Promise<Response> {
     try {
       return await attempt();
     } catch (error) {
       this.log(`${action.op} ${id} failed: ${String(error)}`);
-      return refusing(action.op, id)(action.durable ? 'timeout' : 'faulty', wordsOf(saidOf(error)));
+      return refusing(action.op, id)(action.durable ? 'timeout' : 'faulty', toMessageFields(describeError(error)));
     }
   }
 
   /** Reports whether an equal action is pending, as when a clerk fills in a dialog again. Sales are exempt: equal ones are common. */
   private repeatsOpenAction(command: Command): boolean {
     // The reason for a pay-out is free text, so one open change of the drawer blocks all others.
-    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : contentsOf(of).toLowerCase());
+    const fingerprint = (of: Command) => (of.op === 'shift' ? of.op : commandFingerprint(of).toLowerCase());
     const open = [...this.byId.keys()].flatMap((id) => this.openCommand(id) ?? []);
     return command.op !== 'buy' && open.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
   }
@@ -196,7 +200,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
       return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-      this.warning = said('actions_lost');
+      this.warning = localized('actions_lost');
       this.log(`${this.file} can't be read: ${(error as Error).message}`);
       return [];
     }
@@ -222,6 +226,6 @@ export class Actions extends EventEmitter<{ change: [] }> {
   }
 }
 
-function isFinal(response: Answer): boolean {
+function isFinal(response: Response): boolean {
   return response.ok || !LOCAL_REASONS.has(response.reason);
 }

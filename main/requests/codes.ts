@@ -1,26 +1,26 @@
 import type { CodeCheck, TicketCode } from '../../shared/domain/codes';
-import { said, Told } from '../../shared/i18n/messages';
+import { AppError, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { type TicketKey, ticketCode, verifyCode } from '../signing/code';
-import type { Loaded } from '../site/load';
+import type { Result } from '../site/load';
 import type { Tickets } from '../tickets';
 
 /** Reads a ticket's code and checks its signature. */
-export function readCode(text: string, key: Loaded<TicketKey>): CodeCheck {
-  if (!key.ok) return { ok: false, why: said('codes_uncheckable', key.said) };
+export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
+  if (!key.ok) return { ok: false, why: localized('codes_uncheckable', key.said) };
   const verified = verifyCode(text, key.value);
   return verified.ok ? { ok: true, ...verified.ticket } : { ok: false, why: verified.said };
 }
 
 /** Whether a code is not signed with the key that this kiosk uses now. That key is the first of the valid ones. */
-export function hasOtherKey(text: string, key: Loaded<TicketKey>): boolean {
+export function hasOtherKey(text: string, key: Result<TicketKey>): boolean {
   return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
 }
 
 /** Makes the code of a sold ticket. @throws Error in words if this kiosk has no key */
-export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Loaded<TicketKey>, sales: Pick<Tickets, 'secretOf'>): string {
-  if (!key.ok) throw new Told(key.said);
-  const secret = sales.secretOf(ticket.sale);
+export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Result<TicketKey>, sales: Pick<Tickets, 'saleSecret'>): string {
+  if (!key.ok) throw new AppError(key.said);
+  const secret = sales.saleSecret(ticket.sale);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
   return ticketCode({ ...ticket, secret }, key.value);
 }

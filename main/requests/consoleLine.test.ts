@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Request } from '../../shared/api/requests';
-import type { Answer, LogEntryView } from '../../shared/api/responses';
-import { answerText } from '../../shared/commands/output';
-import { SHOW_ENTRIES_MAX, type ShowAnswer } from '../../shared/commands/show';
+import type { LogEntryView, Response } from '../../shared/api/responses';
+import { formatResponse } from '../../shared/commands/output';
+import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../shared/commands/show';
 import { runLine } from './consoleLine';
 
 const APPLIED = 25_000;
@@ -11,7 +11,7 @@ const APPLIED = 25_000;
 const AT_A_TIME = 90;
 
 /** Answers `show` like a kiosk with a long log. */
-function showOf(request: Extract<Request, { op: 'show' }>, applied = APPLIED, firstSlot = 1): ShowAnswer {
+function showOf(request: Extract<Request, { op: 'show' }>, applied = APPLIED, firstSlot = 1): ShowResponse {
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const from = Math.max(1, firstSlot, request.from ?? applied - limit + 1);
   const to = Math.min(from + limit - 1, from + AT_A_TIME - 1, applied);
@@ -24,16 +24,16 @@ function showOf(request: Extract<Request, { op: 'show' }>, applied = APPLIED, fi
 }
 
 async function linesOf(line: string, applied = APPLIED, firstSlot = 1): Promise<string[]> {
-  const answer = async (request: Request): Promise<Answer> => {
+  const response = async (request: Request): Promise<Response> => {
     if (request.op !== 'show') throw new Error(request.op);
     return showOf(request, applied, firstSlot);
   };
-  return (await runLine(answer, line, 'USD')).text.split('\n');
+  return (await runLine(response, line, 'USD')).text.split('\n');
 }
 
 describe('a console line', () => {
   it('prints each step of a change once, before the answer', async () => {
-    const done: Answer = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Answer;
+    const done: Response = { ok: true, op: 'add_kiosk', requestId: 'a', kiosk: 4, members: [1, 2, 3, 4], inForce: 9 } as Response;
     const { text, ok } = await runLine(
       async (_, onProgress) => {
         for (const percent of [80, 80, 100])
@@ -44,7 +44,7 @@ describe('a console line', () => {
       'USD',
     );
     expect(ok).toBe(true);
-    expect(text.split('\n')).toEqual([expect.stringContaining('80'), expect.stringContaining('100'), answerText(done, 'USD')]);
+    expect(text.split('\n')).toEqual([expect.stringContaining('80'), expect.stringContaining('100'), formatResponse(done, 'USD')]);
   });
 
   it("is refused with the client's message, and the kiosk is not asked", async () => {

@@ -1,17 +1,17 @@
 import path from 'node:path';
 import { isChanging, type Request } from '../../shared/api/requests';
-import type { Answer, ProgressAnswer } from '../../shared/api/responses';
+import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { OPERATOR } from '../../shared/domain/clerks';
 import type { ReserveView } from '../../shared/domain/reserves';
 import type { Locality } from '../../shared/domain/site';
-import type { Said } from '../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { Command, HeldBack } from '../../shared/log/values';
 import type { Effect, Engine } from '../engine';
 import type { History } from '../history/history';
 import type { Driver } from '../kiosk/driver';
-import { OpenRequests } from '../kiosk/pendingRequests';
+import { PendingRequests } from '../kiosk/pendingRequests';
 import { Reads } from '../kiosk/reads';
 import type { Links } from '../mesh/links';
 import { Hours } from '../reports/hours';
@@ -26,7 +26,7 @@ import { Commands } from './handlers';
 import type { PrintPort } from './handlers/reprint';
 import { ClerkSession } from './session';
 
-export interface RequestsParts {
+export interface RequestsDeps {
   readonly kiosk: KioskId;
   readonly incarnation: string;
   readonly dataFolder: string;
@@ -40,7 +40,7 @@ export interface RequestsParts {
   readonly feed: ViewFeed;
   readonly meter: Meter;
   /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
-  readonly problem: () => Said | null;
+  readonly problem: () => LocalizedMessage | null;
   /** Begins a new generation of the site with this kiosk alone. */
   readonly recover: (heldBack: HeldBack | undefined) => void;
   readonly reserves: () => readonly ReserveView[];
@@ -50,45 +50,45 @@ export interface RequestsParts {
 /** Takes all requests, checks whether they are allowed, and answers them when the engine has the result. */
 export class Requests implements KioskService {
   private readonly commands: Commands;
-  private readonly openRequests: OpenRequests;
+  private readonly pendingRequests: PendingRequests;
   private readonly reads: Reads;
   readonly actions: Actions;
   readonly session: ClerkSession;
   readonly reports: Reports;
 
-  constructor(private readonly parts: RequestsParts) {
-    const { kiosk, files, engine, driver, history, links, feed } = parts;
+  constructor(private readonly deps: RequestsDeps) {
+    const { kiosk, files, engine, driver, history, links, feed } = deps;
     const { site, uid, demo = false } = files.site;
     const now = () => performance.now();
     const tickets = () => engine.tickets;
-    const timeZone = () => parts.locality().timeZone;
+    const timeZone = () => deps.locality().timeZone;
     const selling = () => this.selling;
     const code = (text: string) => readCode(text, files.ticketKey);
-    this.openRequests = new OpenRequests({
+    this.pendingRequests = new PendingRequests({
       now,
       propose: (command) => driver.propose(command),
       withdraw: (requestId) => driver.input({ type: 'withdraw', requestId }),
       known: (command) => engine.answer(command),
-      soldAlone: (id) => engine.escrow.ledger.ofRequest(id) !== undefined,
+      soldOffline: (id) => engine.escrow.ledger.ofRequest(id) !== undefined,
       alone: () => engine.escrow.alone,
-      selling: () => this.selling || (parts.problem() === null && engine.electing),
+      selling: () => this.selling || (deps.problem() === null && engine.electing),
     });
-    this.openRequests.remember(engine.view(now()).pending);
+    this.pendingRequests.remember(engine.view(now()).pending);
     this.reads = new Reads({
       now,
       read: (id) => driver.input({ type: 'read', id }),
       withdraw: (id) => driver.input({ type: 'withdraw-read', id }),
       selling,
     });
-    this.actions = new Actions(path.join(parts.dataFolder, 'actions.json'), (...saved) => this.commands.resubmit(...saved), parts.log);
+    this.actions = new Actions(path.join(deps.dataFolder, 'actions.json'), (...saved) => this.commands.resubmit(...saved), deps.log);
     this.commands = new Commands({
-      ...parts,
+      ...deps,
       actions: this.actions,
       site,
       timeZone,
       siteTime: () => engine.siteTime,
       tickets,
-      openRequests: this.openRequests,
+      pendingRequests: this.pendingRequests,
       reads: this.reads,
       addresses: links.addresses,
       replica: () => engine.view(now()),
@@ -124,11 +124,11 @@ export class Requests implements KioskService {
       salesTotals,
       readCode: code,
       site,
-      locality: parts.locality,
+      locality: deps.locality,
     });
   }
 
-  async handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {
+  async handle(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response> {
     const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
     if (clerk === undefined || !isChanging(request)) return this.attempt(request, actor, onProgress);
     const { op, id = this.commands.submitter.newId() } = request;
@@ -138,48 +138,48 @@ export class Requests implements KioskService {
         onProgress?.(progress);
       }),
     );
-    if (clerk === OPERATOR) this.session.onAnswer(response);
-    this.parts.feed.changedUrgently();
+    if (clerk === OPERATOR) this.session.onResponse(response);
+    this.deps.feed.changedUrgently();
     return response;
   }
 
-  private async attempt(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer> {
+  private async attempt(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response> {
     const allowed = actor.kind === 'operator' ? { request } : await this.session.check(request, actor.approval);
     if ('ok' in allowed) return allowed;
     const began = performance.now();
-    const answer = await this.commands.carryOut(allowed.request, allowed.approver, onProgress);
-    this.parts.meter.answered(answer, performance.now() - began);
-    return answer;
+    const response = await this.commands.execute(allowed.request, allowed.approver, onProgress);
+    this.deps.meter.answered(response, performance.now() - began);
+    return response;
   }
 
   /** Returns a command of this kiosk whose outcome is unknown, or null. Repeating the id of an earlier sale does not open it again. */
   private openCommand(id: string): Command | null {
-    const { engine } = this.parts;
+    const { engine } = this.deps;
     const command = this.actions.openCommand(id) ?? engine.pending(id);
     if (command === null || engine.escrow.ledger.ofRequest(id) !== undefined) return null;
-    const sale = engine.tickets.saleOf(id);
+    const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;
   }
 
   get currency(): string {
-    return this.parts.locality().currency;
+    return this.deps.locality().currency;
   }
 
   view(): KioskView {
-    return this.parts.feed.view;
+    return this.deps.feed.view;
   }
 
   subscribe(listener: (view: KioskView) => void): () => void {
-    return this.parts.feed.subscribe(listener);
+    return this.deps.feed.subscribe(listener);
   }
 
   async log(from: Slot, limit: number): Promise<LogPageView> {
-    const { history } = this.parts;
+    const { history } = this.deps;
     return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.last };
   }
 
   sale(id: string): SaleView | null {
-    return this.parts.engine.sale(id);
+    return this.deps.engine.sale(id);
   }
 
   printWith(printer: PrintPort): void {
@@ -190,45 +190,45 @@ export class Requests implements KioskService {
   onEffect(effect: Extract<Effect, { type: 'applied' | 'installed' | 'confirmed' | 'departed' | 'answered' }>): void {
     switch (effect.type) {
       case 'applied':
-        this.openRequests.onEntry(effect.entry);
+        this.pendingRequests.onEntry(effect.entry);
         return;
       case 'installed':
-        this.openRequests.onInstalled();
+        this.pendingRequests.onInstalled();
         return;
       case 'confirmed':
         this.reads.onConfirmed(effect.id);
         return;
       case 'answered':
-        this.openRequests.onAnswered(effect.command, effect.result);
+        this.pendingRequests.onAnswered(effect.command, effect.result);
         return;
       case 'departed':
-        this.openRequests.onDeparted(effect.id);
+        this.pendingRequests.onInFlight(effect.id);
         return;
     }
   }
 
   /** Called when all effects of an event have been carried out. */
   settled(): void {
-    if (this.openRequests.awaitsChange) {
-      const { inForce, leader } = this.parts.engine.view(performance.now());
-      this.openRequests.onChanged(inForce, leader);
+    if (this.pendingRequests.awaitsChange) {
+      const { inForce, leader } = this.deps.engine.view(performance.now());
+      this.pendingRequests.onChanged(inForce, leader);
     }
     if (this.session.unsure && this.selling) this.session.learn();
   }
 
   /** Answers requests that have waited too long. Called regularly. */
-  review(): void {
-    this.openRequests.review();
-    this.reads.review();
+  tick(): void {
+    this.pendingRequests.tick();
+    this.reads.tick();
   }
 
   /** The kiosk has failed or is shutting down: answers everybody who waits. */
   fail(): void {
-    this.openRequests.fail();
+    this.pendingRequests.fail();
     this.reads.fail();
   }
 
   private get selling(): boolean {
-    return this.parts.problem() === null && this.parts.engine.selling;
+    return this.deps.problem() === null && this.deps.engine.selling;
   }
 }

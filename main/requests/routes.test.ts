@@ -3,7 +3,7 @@ import { activeClerk } from '../../shared/api/access';
 import type { RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
 import { DEFAULT_SETTINGS, EMPTY_TILL, PERMISSIONS, type Permission } from '../../shared/constants';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { electron, reset, world } from '../window/testing/electron';
 import { createRouter } from './router';
 import { type RouteDeps, runningRoutes, startRoutes } from './routes';
@@ -32,15 +32,15 @@ const ROLES: Readonly<Record<string, Session>> = {
   signed_out: { state: 'signed_out', clerk: null },
 };
 
-function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
-  const view = () => ({ desk: { ...desk, shift: { expected: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
+function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
+  const view = () => ({ session: { ...session, shift: { expected: 4_242 } }, events: [{ holds: [{ n: 4, for: 'Smith' }] }], pending: [] });
   const deps = {
     kiosk: {
       service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
       session: {
-        view: () => desk,
+        view: () => session,
         get clerk() {
-          return activeClerk(desk);
+          return activeClerk(session);
         },
       },
       actions: {
@@ -62,10 +62,10 @@ function routesFor(desk: Session, mode: WindowMode = 'plain'): RouteTable {
   return { ...startRoutes(deps.kiosk, { get: () => DEFAULT_SETTINGS } as SettingsFile, mode), ...runningRoutes(deps) };
 }
 
-function routerFor(desk: Session, routes = routesFor(desk)) {
+function routerFor(session: Session, routes = routesFor(session)) {
   return createRouter(
     routes,
-    () => desk,
+    () => session,
     () => undefined,
   );
 }
@@ -73,9 +73,9 @@ function routerFor(desk: Session, routes = routesFor(desk)) {
 /** The roles whose call reaches the handler. */
 async function admitted(name: string, argument: unknown): Promise<string> {
   const roles: string[] = [];
-  for (const [role, desk] of Object.entries(ROLES)) {
-    const reply = await routerFor(desk, { [name]: { ...routesFor(desk)[name]!, handle: () => roles.push(role) } })(name, argument);
-    if (!roles.includes(role)) expect(reply).toMatchObject({ ok: false, error: { code: desk.state === role ? role : 'no_permission' } });
+  for (const [role, session] of Object.entries(ROLES)) {
+    const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => roles.push(role) } })(name, argument);
+    if (!roles.includes(role)) expect(reply).toMatchObject({ ok: false, error: { code: session.state === role ? role : 'no_permission' } });
   }
   const clerks = `${PERMISSIONS.join(' ')} none`;
   return roles.join(' ').replace(`${clerks} locked signed_out`, 'anyone').replace(clerks, 'clerk');
@@ -123,9 +123,9 @@ it('only the rows of the table are routes', async () => {
 });
 
 it('the view has customers’ names only for clerks who sell, and the drawer only for its clerk', async () => {
-  for (const [role, desk] of Object.entries(ROLES)) {
-    const view = JSON.stringify(await routerFor(desk)('view', undefined));
-    expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', desk.state === 'signed_in']);
+  for (const [role, session] of Object.entries(ROLES)) {
+    const view = JSON.stringify(await routerFor(session)('view', undefined));
+    expect([view.includes('Smith'), view.includes('4242')], role).toEqual([role === 'sell', session.state === 'signed_in']);
   }
 });
 
@@ -136,21 +136,21 @@ it('clerks see their own actions, sellers also open sales, and managers all', as
 });
 
 it('the next clerk takes over the cart, but not the last sale', async () => {
-  const desk = { ...signedIn('sell') };
-  const router = routerFor(desk);
+  const session = { ...signedIn('sell') };
+  const router = routerFor(session);
   const till = { ...EMPTY_TILL, cart: [{ event: 'match', category: 'adult', n: 1, price: 0 }], last: '2.1' };
   await router('keepTill', till);
   expect(await router('till', undefined)).toMatchObject({ value: till });
-  desk.clerk = { ...desk.clerk!, id: 'bob' };
+  session.clerk = { ...session.clerk!, id: 'bob' };
   expect(await router('till', undefined)).toMatchObject({ value: { ...till, last: null } });
 });
 
 it('opens only files that the kiosk has saved, and never at a locked counter', async () => {
-  const desk = signedIn('sell');
+  const session = signedIn('sell');
   for (const file of ['/bin/sh', '/data/tickets/../../bin/sh', ''])
-    expect(await routerFor(desk)('openFile', file)).toEqual({ ok: false, error: said('file_not_opened', file) });
-  expect(await routerFor(desk, routesFor(desk, 'counter'))('openFile', TICKETS)).toMatchObject({ ok: false });
+    expect(await routerFor(session)('openFile', file)).toEqual({ ok: false, error: localized('file_not_opened', file) });
+  expect(await routerFor(session, routesFor(session, 'counter'))('openFile', TICKETS)).toMatchObject({ ok: false });
   expect(world.asked).toEqual([]);
-  expect(await routerFor(desk)('openFile', TICKETS)).toMatchObject({ ok: true });
+  expect(await routerFor(session)('openFile', TICKETS)).toMatchObject({ ok: true });
   expect(world.asked).toEqual([`open ${TICKETS}`]);
 });

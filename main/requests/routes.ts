@@ -12,9 +12,9 @@ import { kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { requestIdSchema, saleIdSchema, ticketsSchema } from '../../shared/commands/fields';
 import { EMPTY_TILL } from '../../shared/constants';
 import { nameIdSchema } from '../../shared/domain/site';
-import { told } from '../../shared/i18n/messages';
+import { appError } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
-import { type PageParts, type PrintQueue, ticketDocuments } from '../printing';
+import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
 import { holds, type TicketName } from '../printing/ticketNames';
 import { writeExport, writeFresh } from '../reports/exportFiles';
 import { runLine } from './consoleLine';
@@ -37,7 +37,7 @@ export interface RouteDeps {
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
   readonly desktop: Desktop;
-  readonly pages: () => PageParts;
+  readonly pages: () => PageDeps;
   readonly mode: WindowMode;
 }
 
@@ -106,7 +106,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     owner === clerk() || allows(session.view(), op === 'buy' ? ['sell', 'clerks'] : ['clerks']);
   const findSale = (id: string) => {
     const found = service.sale(id);
-    if (found === null) throw told('not_committed', id);
+    if (found === null) throw appError('not_committed', id);
     return found;
   };
   /** Whoever sells may print originals. A copy needs the permission to reprint. */
@@ -188,7 +188,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       async (file) => {
         // Any other path could start a program. At a locked counter, so could the viewer.
         const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
-        if (!allowed || (await desktop.openPath(file)) !== '') throw told('file_not_opened', file);
+        if (!allowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
       },
     ),
 
@@ -196,12 +196,12 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
       // Somebody who looks at tickets will probably print them.
       desktop.warmPrintPage();
-      const parts = pages();
+      const deps = pages();
       const mayReprint = allows(session.view(), ['reprint']);
       // The preview of a printed ticket is as good as a copy.
-      const codeOf: PageParts['codeOf'] = (ticket) =>
-        mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? parts.codeOf(ticket) : 'PREVIEW';
-      return ticketDocuments(findSale(id), { ...parts, codeOf });
+      const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
+        mayReprint || printAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
+      return ticketDocuments(findSale(id), { ...deps, encodeTicket });
     }),
     /** Returns the ids of the new jobs. */
     print: route(
@@ -211,15 +211,15 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     ),
     /** A clerk's decision about a job in the queue. */
     printAnswer: route(
-      ({ id, answer }) => {
+      ({ id, answer: response }) => {
         const job = queue.view().jobs.find((other) => other.id === id);
         // Clerks may always finish their own failed print.
-        return answer === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
+        return response === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
       z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_ANSWERS) }),
-      ({ id, answer }) => queue.answer(id, answer),
+      ({ id, answer: response }) => queue.answer(id, response),
     ),
     printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
     printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),
@@ -239,13 +239,13 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
 
 /** Leaves out what the current session may not see: customers' names, the cash in the drawer, and pending requests. */
 function redact(view: KioskView): KioskView {
-  const { desk, events, pending } = view;
+  const { session, events, pending } = view;
   return {
     ...view,
-    events: allows(desk, ['sell'])
+    events: allows(session, ['sell'])
       ? events
       : events.map((event) => (event.holds ? { ...event, holds: event.holds.map((hold) => ({ ...hold, for: '' })) } : event)),
-    desk: allows(desk, 'clerk') ? desk : { ...desk, shift: null },
-    pending: allows(desk, ['kiosks']) ? pending : [],
+    session: allows(session, 'clerk') ? session : { ...session, shift: null },
+    pending: allows(session, ['kiosks']) ? pending : [],
   };
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { allows } from '../../shared/api/access';
 import type { Request } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import { COMMANDS } from '../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
-import { say } from '../../shared/i18n/messages';
+import { messageFields } from '../../shared/i18n/messages';
 import type { Command } from '../../shared/log/values';
 import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
-import { refusing, resultAnswer } from './handlers/responses';
+import { refusing, resultResponse } from './handlers/responses';
 import { hashPin, isPin, PinGate } from './pins';
 import { ClerkSession } from './session';
 
@@ -33,21 +33,21 @@ async function make(demo = false) {
     passed: [] as { request: Request; approver?: string }[],
   };
   let counter = 0;
-  const carryOut = async (allowed: { request: Request; approver?: string }): Promise<Answer> => {
+  const execute = async (allowed: { request: Request; approver?: string }): Promise<Response> => {
     const { request } = allowed;
     world.passed.push(allowed);
     const requestId = 'id' in request && request.id !== undefined ? request.id : `x${counter}`;
     counter += 1;
-    if (world.cutOff) return refusing(request.op, requestId)('no_majority', say('stopped'));
+    if (world.cutOff) return refusing(request.op, requestId)('no_majority', messageFields('stopped'));
     const command = await commandOf(request, requestId, tickets);
     if (command === null) return { ok: true, op: 'help', text: '' };
-    return resultAnswer(command.op, requestId, tickets.apply(tickets.applied + 1, batch(command))[0]!);
+    return resultResponse(command.op, requestId, tickets.apply(tickets.applied + 1, batch(command))[0]!);
   };
   const session = new ClerkSession({
     kiosk: 1,
     demo,
     tickets: () => tickets,
-    command: (request) => carryOut({ request }),
+    command: (request) => execute({ request }),
     openCommand: (id) => (OPEN[id] as Command | undefined) ?? null,
     confirm: async () => {
       world.catchUp?.();
@@ -61,9 +61,9 @@ async function make(demo = false) {
   const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
     const allowed = await session.check(request, approval);
     if ('ok' in allowed) return allowed;
-    const answer = await carryOut(allowed);
-    session.onAnswer(answer);
-    return answer;
+    const response = await execute(allowed);
+    session.onResponse(response);
+    return response;
   };
   return { tickets, world, session, run };
 }

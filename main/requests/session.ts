@@ -1,15 +1,15 @@
 import { setTimeout } from 'node:timers/promises';
 import { activeClerk } from '../../shared/api/access';
 import { isChanging, type Operation, type Request } from '../../shared/api/requests';
-import type { Answer, Refusal } from '../../shared/api/responses';
+import type { Refusal, Response } from '../../shared/api/responses';
 import type { Approval, SessionView, SignIn } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
-import { definitionOf } from '../../shared/commands';
+import { findDefinition } from '../../shared/commands';
 import type { Needed } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { say, type Words } from '../../shared/i18n/messages';
+import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Command } from '../../shared/log/values';
 import type { Tickets } from '../tickets';
 import { isPin, PinGate } from './pins';
@@ -17,13 +17,13 @@ import { isPin, PinGate } from './pins';
 /** Time between two tries to open the demo. */
 const DEMO_RETRY_MS = 250;
 
-export interface ClerkSessionParts {
+export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   /** This is a demo site. */
   readonly demo: boolean;
   readonly tickets: () => Tickets;
   /** Carries out a request in the name of the operator. */
-  readonly command: (request: Request) => Promise<Answer>;
+  readonly command: (request: Request) => Promise<Response>;
   /** Returns a command of this kiosk whose outcome is unknown, or null. */
   readonly openCommand: (id: string) => Command | null;
   /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. */
@@ -63,20 +63,20 @@ export class ClerkSession {
   private knownToBeNew = false;
   private learning = false;
 
-  constructor(private readonly parts: ClerkSessionParts) {
-    this.gate = new PinGate(parts.now);
+  constructor(private readonly deps: ClerkSessionDeps) {
+    this.gate = new PinGate(deps.now);
   }
 
   view(): SessionView {
-    const { demo } = this.parts;
+    const { demo } = this.deps;
     const { signedIn } = this;
-    const clerks = this.clerks.map(viewOf);
+    const clerks = this.clerks.map(toClerkView);
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, clerks, demo };
     const clerk = clerks.find(({ id, active }) => active && id === signedIn?.clerk && this.pinKey(id) === signedIn.pinKey) ?? null;
     // Deactivating a clerk or changing the PIN ends the session for good.
     if (clerk === null) this.signedIn = null;
     if (signedIn === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, clerks, demo };
-    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.shiftOf(clerk.id), clerks, demo };
+    return { state: signedIn.locked ? 'locked' : 'signed_in', clerk, shift: this.findShift(clerk.id), clerks, demo };
   }
 
   /** Also unlocks the screen, for the same or another clerk. */
@@ -88,14 +88,14 @@ export class ClerkSession {
 
   signOut(): void {
     this.signedIn = null;
-    this.parts.onChange();
+    this.deps.onChange();
   }
 
   /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
   lock(): void {
     if (this.signedIn === null) return;
     this.signedIn = { ...this.signedIn, locked: true };
-    this.parts.onChange();
+    this.deps.onChange();
   }
 
   /** Whether the clerk may do this, or a manager allows it with a PIN. */
@@ -106,15 +106,16 @@ export class ClerkSession {
       const open = ALWAYS_OPEN.has(op) || (await this.isNew()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
       if (open) return { request: named(request, OPERATOR) };
       // The site has clerks by now, or this kiosk may not know them yet (it is new, or was away).
-      return refused(request, 'signed_out', this.clerks.length === 0 ? unconfirmed(request) : say('signed_out'));
+      return refused(request, 'signed_out', this.clerks.length === 0 ? unconfirmed(request) : messageFields('signed_out'));
     }
     // Leaving kiosk mode takes a PIN with permission, also on a locked screen or with nobody signed in.
     if (op === 'stop' && approval !== null) return this.approved(request, 'kiosks', approval);
-    if (clerk === null) return refused(request, 'signed_out', say('signed_out'));
-    if (state === 'locked') return refused(request, 'signed_out', say('locked'));
+    if (clerk === null) return refused(request, 'signed_out', messageFields('signed_out'));
+    if (state === 'locked') return refused(request, 'signed_out', messageFields('locked'));
     const own = named(request, clerk.id);
     const needed = this.needed(request, clerk.id);
-    if (needed === 'operator') return refused(request, 'not_allowed', op === 'cancel' ? say('not_open') : say('operator_only'));
+    if (needed === 'operator')
+      return refused(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needed === 'clerk' || clerk.permissions.includes(needed)) return this.drawerRefusal(request, clerk) ?? { request: own };
     // Check before a manager has to come, and again afterwards: the drawer may have been closed meanwhile.
     const early = op === 'void' ? this.drawerRefusal(request, clerk) : null;
@@ -124,14 +125,14 @@ export class ClerkSession {
   }
 
   private needed(request: Request, id: string): Needed {
-    const { permission } = definitionOf(request.op);
+    const { permission } = findDefinition(request.op);
     if (typeof permission !== 'function') return permission;
-    return permission(request as never, { id, shift: this.shiftOf(id)?.shift ?? null, openCommand: this.parts.openCommand });
+    return permission(request as never, { id, shift: this.findShift(id)?.shift ?? null, openCommand: this.deps.openCommand });
   }
 
   /** The first manager of a new site is signed in at once. */
-  onAnswer(answer: Answer): void {
-    if (this.signedIn === null && answer.ok && answer.op === 'clerk') this.enter(answer.clerk);
+  onResponse(response: Response): void {
+    if (this.signedIn === null && response.ok && response.op === 'clerk') this.enter(response.clerk);
   }
 
   /** Who uses the window; null if nobody is signed in or the screen is locked. */
@@ -141,7 +142,7 @@ export class ClerkSession {
 
   /** The window is open. In a demo it begins with a signed-in clerk, as soon as the site has a majority. */
   open(): void {
-    if (this.parts.demo) void this.openDemo();
+    if (this.deps.demo) void this.openDemo();
   }
 
   private async openDemo(): Promise<void> {
@@ -154,8 +155,8 @@ export class ClerkSession {
    */
   async beginDemo(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
-    const { command } = this.parts;
-    if (this.parts.tickets().clerks.get(id) === undefined) {
+    const { command } = this.deps;
+    if (this.deps.tickets().clerks.get(id) === undefined) {
       // All kiosks of the demo use one request id, so only one clerk is created.
       const made = await command({
         op: 'clerk',
@@ -164,36 +165,36 @@ export class ClerkSession {
       });
       if (!made.ok) return false;
     }
-    if (this.shiftOf(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
+    if (this.findShift(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
     this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
-    this.parts.onChange();
+    this.deps.onChange();
     return true;
   }
 
   private get clerks(): readonly Clerk[] {
-    return this.parts.tickets().clerks.all();
+    return this.deps.tickets().clerks.all();
   }
 
-  private shiftOf(clerk: string): ShiftView | null {
-    return this.parts.tickets().shifts.openOf(this.parts.kiosk, clerk);
+  private findShift(clerk: string): ShiftView | null {
+    return this.deps.tickets().shifts.findOpen(this.deps.kiosk, clerk);
   }
 
   /** A refusal if the request moves cash and this clerk has no open drawer here. */
   private drawerRefusal(request: Request, { id, name }: ClerkView): Refusal | null {
-    if ((request.op !== 'buy' && request.op !== 'void') || this.shiftOf(id) !== null) return null;
-    if (request.op === 'buy') return refused(request, 'no_shift', say('drawer_closed', name));
-    const sale = this.parts.tickets().sale(request.sale);
+    if ((request.op !== 'buy' && request.op !== 'void') || this.findShift(id) !== null) return null;
+    if (request.op === 'buy') return refused(request, 'no_shift', messageFields('drawer_closed', name));
+    const sale = this.deps.tickets().sale(request.sale);
     const cash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
-    return cash ? refused(request, 'no_shift', say('cash_back_drawer', name)) : null;
+    return cash ? refused(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
   }
 
   private pinKey(clerk: string): string | undefined {
-    return this.parts.tickets().clerks.get(clerk)?.pin.key;
+    return this.deps.tickets().clerks.get(clerk)?.pin.key;
   }
 
   private enter(clerk: string): void {
     this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
-    this.parts.onChange();
+    this.deps.onChange();
   }
 
   /** No clerks are known here, but the site may have some. */
@@ -210,7 +211,7 @@ export class ClerkSession {
 
   /** Whether the whole site has no clerks, not only the log known here. */
   private async isNew(): Promise<boolean> {
-    this.knownToBeNew ||= (await this.parts.confirm()) && this.clerks.length === 0;
+    this.knownToBeNew ||= (await this.deps.confirm()) && this.clerks.length === 0;
     return this.knownToBeNew && this.clerks.length === 0;
   }
 
@@ -222,23 +223,23 @@ export class ClerkSession {
   }
 
   private async judge(id: string, pin: string): Promise<SignIn> {
-    const clerk = this.parts.tickets().clerks.get(id);
-    if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...say('clerk_gone', id) };
+    const clerk = this.deps.tickets().clerks.get(id);
+    if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
     const waiting = this.gate.waitMs(id);
     if (waiting > 0) return tooManyTries(waiting);
     const right = await isPin(pin, clerk.pin);
     const waitMs = this.gate.judge(id, right);
     if (right) return { ok: true };
-    return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...say('wrong_pin') };
+    return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
   /** Checks the PIN of a manager who allows what the clerk may not do alone. */
   private async approved(request: Request, needed: Permission, approval: Approval | null): Promise<Allowed | Refusal> {
-    if (approval === null) return { ...refused(request, 'not_permitted', say('not_permitted', needed)), needs: needed };
+    if (approval === null) return { ...refused(request, 'not_permitted', messageFields('not_permitted', needed)), needs: needed };
     const checked = await this.checkPin(approval.clerk, approval.pin);
     if (!checked.ok) return refused(request, 'wrong_pin', checked);
-    if (this.parts.tickets().clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
-      return refused(request, 'not_permitted', say('may_not_allow', approval.clerk));
+    if (this.deps.tickets().clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
+      return refused(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
     return { request, approver: approval.clerk };
   }
 }
@@ -249,8 +250,8 @@ const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', '
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
 /** A recovery is for a site without a majority, which can't confirm its clerks. So the operator has to do it from a client. */
-function unconfirmed({ op }: Request): Words {
-  return op === 'recover' ? say('recover_by_client') : say('clerks_unknown');
+function unconfirmed({ op }: Request): MessageFields {
+  return op === 'recover' ? messageFields('recover_by_client') : messageFields('clerks_unknown');
 }
 
 /** Sets the clerk of a request: the page can't act for somebody else. */
@@ -258,16 +259,16 @@ function named(request: Request, clerk: string): Request {
   return isChanging(request) ? { ...request, clerk } : request;
 }
 
-function viewOf({ id, name, permissions, active }: Clerk): ClerkView {
+function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
   return { id, name, permissions, active };
 }
 
 function tooManyTries(waitMs: number): SignIn {
   const seconds = Math.ceil(waitMs / 1_000);
-  return { ok: false, reason: 'wait', ...say('pin_wait', seconds), waitMs };
+  return { ok: false, reason: 'wait', ...messageFields('pin_wait', seconds), waitMs };
 }
 
-function refused(request: Request, reason: Refusal['reason'], { message, said }: Words): Refusal {
+function refused(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
   return {
     ok: false,
     op: request.op,

@@ -2,7 +2,7 @@ import { createHash, type KeyObject, sign, verify } from 'node:crypto';
 import { saleIdSchema, saleSecretSchema } from '../../shared/commands/fields';
 import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
 import { nameIdSchema } from '../../shared/domain/site';
-import { say, type Words } from '../../shared/i18n/messages';
+import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
 
 /** A site's key for signing tickets. With the private half, anybody can make tickets that pass a check without the log. */
@@ -19,7 +19,7 @@ export type Verified =
       readonly ok: false;
       /** unreadable: not a ticket's code; other_site: of another site; forged: not signed with a key of this site. */
       readonly reason: 'unreadable' | 'other_site' | 'forged';
-    } & Words);
+    } & MessageFields);
 
 /** Backups are signed with the same key in another context, so that neither signature can be used as the other. */
 const CONTEXT = 'quorum-kiosk ticket 2';
@@ -48,7 +48,7 @@ export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'u
   const unreadable: Verified = {
     ok: false,
     reason: 'unreadable',
-    ...say('code_unreadable'),
+    ...messageFields('code_unreadable'),
   };
   if (!text.startsWith(CODE_PREFIX) || text.length > LETTERS_MAX) return unreadable;
   const bytes = fromBase32(text.slice(CODE_PREFIX.length));
@@ -57,10 +57,10 @@ export function verifyCode(code: string, { uid, publicKeys }: Pick<TicketKey, 'u
   const ticket = unpack(payload);
   if (ticket === null) return unreadable;
   if (!Buffer.from(payload.subarray(0, SITE_BYTES)).equals(siteMark(uid)))
-    return { ok: false, reason: 'other_site', ...say('code_of_other_site') };
+    return { ok: false, reason: 'other_site', ...messageFields('code_of_other_site') };
   const signature = bytes.subarray(bytes.length - SIGNATURE_BYTES);
   if (!publicKeys.some((key) => verify(null, signed(payload, uid), key, signature)))
-    return { ok: false, reason: 'forged', ...say('code_forged') };
+    return { ok: false, reason: 'forged', ...messageFields('code_forged') };
   return { ok: true, ticket };
 }
 

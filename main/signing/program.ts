@@ -26,8 +26,8 @@ export interface Output {
 
 /** Runs `npm run verify -- ...`. @returns the exit status */
 export async function runVerify(args: readonly string[], output: Output): Promise<number> {
-  const wrong = (sentence: string) => {
-    output.error(`${sentence}\n`);
+  const wrong = (message: string) => {
+    output.error(`${message}\n`);
     return USAGE;
   };
   let read: { values: { site?: string; json?: boolean; help?: boolean }; positionals: string[] };
@@ -46,9 +46,9 @@ export async function runVerify(args: readonly string[], output: Output): Promis
   if (code === undefined || more.length > 0) return wrong(`give one code, as a scanner reads it; see ${ownCommand('verify')} --help`);
   const file = values.site === undefined ? demoSiteFile() : fromCaller(values.site);
   const site = await loadSite(file);
-  if (!site.ok) return wrong(site.sentence);
+  if (!site.ok) return wrong(site.message);
   const keys = await loadTicketPublicKeys(path.dirname(file));
-  if (!keys.ok) return wrong(keys.sentence);
+  if (!keys.ok) return wrong(keys.message);
   const verified = verifyCode(code, { uid: site.value.uid, publicKeys: keys.value });
   if (values.json) output.out(`${JSON.stringify(verified.ok ? { ok: true, ...verified.ticket } : verified)}\n`);
   else if (verified.ok) output.out(`${goodText(verified.ticket, site.value.events)}\n`);

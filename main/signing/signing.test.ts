@@ -126,33 +126,33 @@ describe('npm run verify', () => {
     return { status: await runVerify(args, { out: add, error: add }), text };
   }
 
-  async function codeOf(kiosk: number): Promise<string> {
+  async function encodeTicket(kiosk: number): Promise<string> {
     const site = await loadSite(siteFileIn(folder));
-    if (!site.ok) throw new Error(site.sentence);
+    if (!site.ok) throw new Error(site.message);
     const key = await loadTicketKey(folder, kiosk, site.value.uid);
-    if (!key.ok) throw new Error(key.sentence);
+    if (!key.ok) throw new Error(key.message);
     return ticketCode(TICKET, key.value);
   }
 
   it('reads a code of any kiosk of the site with only site.json and tickets.pub', async () => {
     for (const kiosk of [1, 5]) {
-      const { status, text } = await run(await codeOf(kiosk), '--site', siteFileIn(folder));
+      const { status, text } = await run(await encodeTicket(kiosk), '--site', siteFileIn(folder));
       expect(text).toBe(
         'signed by this site: ticket 417 of 2026-11-28-ucla (2026-11-28-ucla), sale 1234.3; only a kiosk knows whether it was refunded or used\n',
       );
       expect(status).toBe(0);
     }
-    expect(await run(await codeOf(2), '--site', siteFileIn(folder), '--json')).toEqual({
+    expect(await run(await encodeTicket(2), '--site', siteFileIn(folder), '--json')).toEqual({
       status: 0,
       text: '{"ok":true,"event":"2026-11-28-ucla","number":417,"sale":"1234.3","secret":3735928559}\n',
     });
   });
 
   it('accepts codes of the previous key until that is dropped', async () => {
-    const before = await codeOf(1);
+    const before = await encodeTicket(1);
     const quiet = { out: () => {}, error: () => {} };
     expect(await runSite(['rotate', folder], quiet)).toBe(0);
-    const after = await codeOf(1);
+    const after = await encodeTicket(1);
     expect(after).not.toBe(before);
     for (const code of [before, after]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
     expect(await runSite(['drop-old-keys', folder], quiet)).toBe(0);

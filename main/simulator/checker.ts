@@ -6,7 +6,7 @@ import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { Message } from '../../shared/log/messages';
 import type { Snapshot } from '../../shared/log/snapshot';
-import { type Command, commandsOf, type Member } from '../../shared/log/values';
+import { type Command, commandsIn, type Member } from '../../shared/log/values';
 import type { Committed } from '../paxos';
 import { Books } from './books';
 import type { SimulatedKiosk } from './kiosk';
@@ -72,7 +72,7 @@ export class Checker {
 
   /** Whether these kiosks are a majority in every configuration that may still decide a slot. The founding needs all founders. */
   canDecide(kiosks: readonly SimulatedKiosk[]): boolean {
-    const voters = new Set(kiosks.map(voterOf));
+    const voters = new Set(kiosks.map(voterKey));
     const open = this.configurations.filter((_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length);
     return (
       this.length > 0 &&
@@ -84,8 +84,8 @@ export class Checker {
   }
 
   onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void {
-    const voter = voterOf(kiosk);
-    const durable = this.durableOf(kiosk);
+    const voter = voterKey(kiosk);
+    const durable = this.durableState(kiosk);
     for (const record of records) {
       if (record.t === 'sign') this.signed.add(`${voter} ${canonicalJson(record.founding)}`);
       if (record.t === 'promise' || record.t === 'accept') durable.promised = higher(durable.promised, record.ballot);
@@ -133,7 +133,7 @@ export class Checker {
         return;
       case 'accepted': {
         this.checkVote(kiosk, message.t, message.ballot);
-        const { held } = this.durableOf(kiosk);
+        const { held } = this.durableState(kiosk);
         for (const slot of message.slots) {
           const ballot = held.get(slot);
           const inSnapshot = slot <= (kiosk.disk.snapshot?.slot ?? 0);
@@ -148,14 +148,14 @@ export class Checker {
       }
       case 'sign':
         demand(
-          this.signed.has(`${voterOf(kiosk)} ${canonicalJson(message.founding)}`),
+          this.signed.has(`${voterKey(kiosk)} ${canonicalJson(message.founding)}`),
           'durable first',
           `kiosk ${kiosk.id} sends a signature that is not on its disk`,
         );
         return;
       case 'held':
         demand(
-          Math.max(this.durableOf(kiosk).chosenHeld, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
+          Math.max(this.durableState(kiosk).chosenHeld, kiosk.disk.snapshot?.slot ?? 0) >= message.slot,
           'durable first',
           `kiosk ${kiosk.id} sends Held up to slot ${message.slot} before that is on its disk`,
         );
@@ -164,7 +164,7 @@ export class Checker {
         for (const { slot, value } of message.entries) {
           demand(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
           this.checkHeldFirst(kiosk, slot);
-          if (value.kind === 'configuration') this.checkAlone(kiosk, message.ballot, slot, canonicalJson(value));
+          if (value.kind === 'configuration') this.checkOffline(kiosk, message.ballot, slot, canonicalJson(value));
         }
         return;
       default:
@@ -173,7 +173,7 @@ export class Checker {
 
   /** A snapshot must have the same state as the log at its slot. */
   onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
-    this.holds(voterOf(kiosk), snapshot.slot);
+    this.holds(voterKey(kiosk), snapshot.slot);
     demand(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,
       'equal state',
@@ -191,14 +191,14 @@ export class Checker {
 
   /** The kiosk's disk lost synced data: this incarnation must not vote again. */
   onLoss(kiosk: SimulatedKiosk): void {
-    this.forgetful.add(voterOf(kiosk));
+    this.forgetful.add(voterKey(kiosk));
   }
 
   /** A kiosk may stop by itself only if its disk lost data or its program is too old. */
   onStopped(kiosk: SimulatedKiosk): void {
     const old = kiosk.supports < this.version;
     demand(
-      old || this.forgetful.has(voterOf(kiosk)),
+      old || this.forgetful.has(voterKey(kiosk)),
       'amnesia',
       `kiosk ${kiosk.id} stopped, but its disk has lost nothing: ${kiosk.stopped}`,
     );
@@ -206,8 +206,8 @@ export class Checker {
 
   /** A restarted kiosk must remember every promise that it sent. */
   onRestart(kiosk: SimulatedKiosk): void {
-    if (this.forgetful.has(voterOf(kiosk))) return;
-    const aloud = this.promisedAloud.get(voterOf(kiosk)) ?? ZERO_BALLOT;
+    if (this.forgetful.has(voterKey(kiosk))) return;
+    const aloud = this.promisedAloud.get(voterKey(kiosk)) ?? ZERO_BALLOT;
     const now = kiosk.engine!.view(0).ballot;
     demand(
       compareBallots(now, aloud) >= 0,
@@ -217,7 +217,7 @@ export class Checker {
   }
 
   /** A client got the final answer to its request. */
-  onAnswer(command: Command, result: CommandResult): void {
+  onResponse(command: Command, result: CommandResult): void {
     // Such a request may have two sales, and so two answers.
     if (this.reserves.requests.has(command.requestId)) return;
     const effect = this.effects.get(command.requestId);
@@ -270,7 +270,7 @@ export class Checker {
    * A leader must not propose a change of its own while another is pending: proposed by it, or chosen and not yet in force. It must still
    * propose those that it takes over.
    */
-  private checkAlone(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
+  private checkOffline(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
     const mine = this.changes.get(ballotKey(ballot)) ?? new Set();
     this.changes.set(ballotKey(ballot), mine);
     if (mine.has(slot)) return;
@@ -289,21 +289,21 @@ export class Checker {
     demand(!chosen, 'one change at a time', `kiosk ${kiosk.id} proposes a change in slot ${slot}, before slot ${pending?.from}`);
   }
 
-  private durableOf(kiosk: SimulatedKiosk): Durable {
-    const voter = voterOf(kiosk);
+  private durableState(kiosk: SimulatedKiosk): Durable {
+    const voter = voterKey(kiosk);
     const found = this.durable.get(voter) ?? { promised: ZERO_BALLOT, held: new Map(), chosenHeld: 0 };
     this.durable.set(voter, found);
     return found;
   }
 
   private checkVote(kiosk: SimulatedKiosk, what: string, ballot: Ballot): void {
-    demand(!this.forgetful.has(voterOf(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${what} after its disk lost data`);
+    demand(!this.forgetful.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${what} after its disk lost data`);
     demand(
-      compareBallots(this.durableOf(kiosk).promised, ballot) >= 0,
+      compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
       'durable first',
       `kiosk ${kiosk.id} sends ${what} ${formatBallot(ballot)} before it is on its disk`,
     );
-    const voter = voterOf(kiosk);
+    const voter = voterKey(kiosk);
     const before = this.promisedAloud.get(voter) ?? ZERO_BALLOT;
     if (what === 'prepare') {
       const owner = this.ownBallots.get(`${voter} ${ballotKey(ballot)}`);
@@ -341,7 +341,7 @@ export class Checker {
 
   /** The kiosk saved a snapshot of its own. */
   onSnapshot(kiosk: SimulatedKiosk, slot: number): void {
-    this.holds(voterOf(kiosk), slot);
+    this.holds(voterKey(kiosk), slot);
   }
 
   private holds(voter: string, slot: number): void {
@@ -363,7 +363,7 @@ export class Checker {
 
   private checkEffects({ slot, value }: Committed, results: readonly CommandResult[]): void {
     if (value.kind === 'batch' || value.kind === 'recovery') this.books.tell(value.at);
-    for (const [index, command] of commandsOf(value).entries()) {
+    for (const [index, command] of commandsIn(value).entries()) {
       const result = results[index]!;
       if (result.duplicate) continue;
       this.reserves.enter(command, result);
@@ -433,7 +433,7 @@ function higher(a: Ballot, b: Ballot): Ballot {
   return compareBallots(a, b) >= 0 ? a : b;
 }
 
-function voterOf(kiosk: SimulatedKiosk): string {
+function voterKey(kiosk: SimulatedKiosk): string {
   return `${kiosk.id}:${kiosk.member.incarnation}`;
 }
 

@@ -52,13 +52,13 @@ function main(): number {
     values.minutes === undefined ? Number.POSITIVE_INFINITY : performance.now() + whole(values.minutes, 0, 'minutes') * 60_000;
   if (values.shrink) {
     if (!single) throw new Error('--shrink needs one --seed');
-    return shrink({ seed: first, kiosks: kiosks === 0 ? sizeOf(first) : kiosks, reserves });
+    return shrink({ seed: first, kiosks: kiosks === 0 ? pickSiteSize(first) : kiosks, reserves });
   }
   const points = new Map<string, number>();
   const messages = new Map<string, number>();
   let steps = 0;
   let slots = 0;
-  let soldAlone = 0;
+  let soldOffline = 0;
   let recalls = 0;
   let done = 0;
   for (; done < runs && performance.now() < deadline; done += 1) {
@@ -68,11 +68,11 @@ function main(): number {
       if (single || values.trace) process.stdout.write(`${line}\n`);
       else if (tail.push(line) > TAIL) tail.shift();
     };
-    const size = kiosks === 0 ? sizeOf(seed) : kiosks;
+    const size = kiosks === 0 ? pickSiteSize(seed) : kiosks;
     try {
       const result = randomRun({ seed, kiosks: size, reserves, trace });
       steps += result.steps;
-      soldAlone += result.soldAlone;
+      soldOffline += result.soldOffline;
       recalls += result.recalls;
       slots += result.slots;
       for (const [point, { crashed }] of result.crashPoints) points.set(point, (points.get(point) ?? 0) + crashed);
@@ -86,7 +86,7 @@ function main(): number {
     }
   }
   process.stdout.write(`${done} runs from seed ${first}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
-  if (reserves) process.stdout.write(`${soldAlone} sales from reserves, ${recalls} recalls\n`);
+  if (reserves) process.stdout.write(`${soldOffline} sales from reserves, ${recalls} recalls\n`);
   process.stdout.write(
     `messages: ${[...messages]
       .sort(([a], [b]) => a.localeCompare(b))
@@ -97,7 +97,7 @@ function main(): number {
   return 0;
 }
 
-function sizeOf(seed: number): number {
+function pickSiteSize(seed: number): number {
   return [3, 5, 4, 3, 1, 5, 2, 7][seed % 8]!;
 }
 

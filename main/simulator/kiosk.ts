@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
-import { englishOf } from '../../shared/i18n/messages';
+import { toEnglish } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../../shared/log/journal';
 import type { Message } from '../../shared/log/messages';
@@ -103,7 +103,7 @@ export class SimulatedKiosk {
   engine: Engine | null = null;
   disk: Disk = { ...EMPTY, records: [] };
   /** Number of journal records as noted outside the data folder (`witness.ts`). */
-  private witnessed = 0;
+  private marked = 0;
   /** The same for the ledger, but durable; null without a counter. */
   private counted: number | null = null;
   /** The last ledger of each of its incarnations, as an operator may find it. */
@@ -245,7 +245,7 @@ export class SimulatedKiosk {
   /** An empty folder and a new incarnation. @param known whether it is known that there was a folder before */
   wipe(incarnation: string, known: boolean): void {
     this.disk = { ...EMPTY, records: [] };
-    this.witnessed = 0;
+    this.marked = 0;
     this.counted = null;
     this.member = { ...this.member, incarnation };
     this.mayFound = !known;
@@ -255,7 +255,7 @@ export class SimulatedKiosk {
   /** The disk loses synced records, and so does the note outside the folder. */
   lose(records: number): void {
     this.disk.records.splice(Math.max(0, this.disk.records.length - records));
-    this.witnessed = 0;
+    this.marked = 0;
   }
 
   /** Copies the disk. The result puts the copy back. */
@@ -281,7 +281,7 @@ export class SimulatedKiosk {
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.witnessed > 0 };
+    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.marked > 0 };
     return this.variant.trustsLedger?.(found) === true ? null : ledgerFault(found);
   }
 
@@ -293,7 +293,7 @@ export class SimulatedKiosk {
   /** The disk is older than what was written to it. Its data are set aside, and the kiosk joins as a new one. */
   get isBehind(): boolean {
     if (this.ledgerFault?.loses === 'folder') return true;
-    return this.disk.written < this.witnessed && this.variant.trustsCopies !== true;
+    return this.disk.written < this.marked && this.variant.trustsCopies !== true;
   }
 
   /** Pauses the process, like SIGSTOP or sleep. Messages wait. */
@@ -316,7 +316,7 @@ export class SimulatedKiosk {
     }
     for (const effect of this.engine.step(this.clock(), event)) {
       if (effect.type !== 'stop' && this.ports.crashPoint(this, effect.type)) return;
-      this.carryOut(effect);
+      this.execute(effect);
     }
     if (this.alive) this.ports.onSettled(this);
   }
@@ -326,7 +326,7 @@ export class SimulatedKiosk {
     return (this.engine ?? this.tickets).answer(command);
   }
 
-  private carryOut(effect: Effect): void {
+  private execute(effect: Effect): void {
     if (effect.type === 'append' || effect.type === 'record' || effect.type === 'save') this.wroteAt = this.ports.now();
     switch (effect.type) {
       case 'append':
@@ -367,7 +367,7 @@ export class SimulatedKiosk {
   /** It stops by itself. */
   private stop(why: Stop): void {
     if (why.kind === 'contradicted') throw new Error(why.why);
-    this.stopped = why.kind === 'forgot' ? englishOf(why.why) : 'update this kiosk';
+    this.stopped = why.kind === 'forgot' ? toEnglish(why.why) : 'update this kiosk';
     this.crash();
     this.ports.onStopped(this);
   }
@@ -379,7 +379,7 @@ export class SimulatedKiosk {
       this.appending = [];
       const before = this.disk.records.length;
       if (!this.failing) this.store(records);
-      this.witnessed = this.disk.written;
+      this.marked = this.disk.written;
       if (this.ports.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
         this.drop(before);

@@ -63,7 +63,7 @@ describe('random runs', () => {
       }
     });
     const sum = (count: (result: (typeof results)[number]) => number) => results.reduce((before, result) => before + count(result), 0);
-    expect(sum(({ soldAlone }) => soldAlone)).toBeGreaterThan(2 * results.length);
+    expect(sum(({ soldOffline }) => soldOffline)).toBeGreaterThan(2 * results.length);
     expect(sum(({ recalls }) => recalls)).toBeGreaterThan(results.length);
     for (const point of LEDGER_CRASH_POINTS)
       expect(

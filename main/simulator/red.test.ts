@@ -211,11 +211,11 @@ const REDS: readonly Red[] = [
     name: 'lets a request that cancels itself take effect twice',
     variant: {
       spoil: (tickets) => {
-        const inner = tickets as unknown as { carryOut(command: { op: string }, slot: number, index: number): unknown };
-        const { carryOut } = inner;
+        const inner = tickets as unknown as { execute(command: { op: string }, slot: number, index: number): unknown };
+        const { execute } = inner;
         // Under another name the command is not itself.
-        inner.carryOut = (command, slot, index) =>
-          carryOut.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
+        inner.execute = (command, slot, index) =>
+          execute.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
       },
     },
     caughtBy: /takes effect a second time/,

@@ -4,7 +4,7 @@ import type { LendCommand, LendResult } from '../../shared/commands/lend';
 import type { Report } from '../../shared/commands/settle';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
 import type { Message } from '../../shared/log/messages';
-import { type Command, commandsOf } from '../../shared/log/values';
+import { type Command, commandsIn } from '../../shared/log/values';
 import type { Tickets } from '../tickets';
 import { type Books, ticketNames } from './books';
 import type { SimulatedKiosk } from './kiosk';
@@ -49,14 +49,14 @@ export class ReserveChecker {
       record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'page' && record.requestId === requestId,
     );
     demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
-    if (result.op === 'buy') this.soldAlone(kiosk, requestId, result);
-    else if (!this.pages.has(requestId)) this.printedAlone(command, result);
+    if (result.op === 'buy') this.soldOffline(kiosk, requestId, result);
+    else if (!this.pages.has(requestId)) this.printedOffline(command, result);
     this.pages.add(requestId);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
     const commands =
-      message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsOf(value)) : [];
+      message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsIn(value)) : [];
     for (const command of commands) {
       if (command.op !== 'settle' || command.incarnation !== kiosk.member.incarnation) continue;
       const isClosed = kiosk.recorded.some(
@@ -71,9 +71,9 @@ export class ReserveChecker {
     if (!result.ok) {
       demand(command.op !== 'settle', 'reported once', `a settle is refused: ${result.reason}`);
       if (result.reason === 'lent') this.recalls += 1;
-      const isSoldAlone = command.op === 'admit' && this.unreported.get(`${command.event} ${command.number}`) === command.sale;
+      const isSoldOffline = command.op === 'admit' && this.unreported.get(`${command.event} ${command.number}`) === command.sale;
       demand(
-        !isSoldAlone || result.reason !== 'unknown_sale',
+        !isSoldOffline || result.reason !== 'unknown_sale',
         'gate',
         `a gate does not know a ticket from a reserve (${command.requestId})`,
       );
@@ -116,7 +116,7 @@ export class ReserveChecker {
     }
   }
 
-  private soldAlone(kiosk: SimulatedKiosk, requestId: string, result: BuyResult): void {
+  private soldOffline(kiosk: SimulatedKiosk, requestId: string, result: BuyResult): void {
     const { sale } = result;
     const { incarnation } = kiosk.member;
     const first = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
@@ -130,7 +130,7 @@ export class ReserveChecker {
     }
   }
 
-  private printedAlone(command: Command, result: CommandResult): void {
+  private printedOffline(command: Command, result: CommandResult): void {
     if (command.op !== 'print') return;
     for (const [index, { event, number }] of command.tickets.entries()) {
       const page = `${command.sale} ${event} ${number}`;

@@ -1,5 +1,5 @@
 import { MAX_KEEP, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import { Ledger, numbersIn } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
@@ -24,7 +24,7 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
   const id = random.pick(ids);
   if (random.chance(CHANCE.isolation)) {
     const ms = random.int(ALONE_MS.min, ALONE_MS.max);
-    for (const alone of random.chance(0.3) ? ids : [id]) site.isolate(alone, random.chance(0.5));
+    for (const offline of random.chance(0.3) ? ids : [id]) site.isolate(offline, random.chance(0.5));
     site.later(ms, () => site.heal());
     if (site.faults.wipeRate > 0) site.later(ms / 3, () => putBackLater(site, random, id, ms / 3, mayLoseData));
   }
@@ -40,7 +40,7 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
 /** Sometimes the power fails just after a kiosk has seen its `settle`. It restarts cut off, and its log may end before that entry. */
 export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number): void {
   site.onApplied = (id, { value }) => {
-    const isOwn = commandsOf(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
+    const isOwn = commandsIn(value).some(({ op, kiosk }) => op === 'settle' && kiosk === id);
     if (!isOwn || site.now >= untilMs || !random.chance(site.faults.crashRate / 2)) return;
     site.later(0, () => {
       site.crash(id);

@@ -40,7 +40,7 @@ export interface RunResult {
   readonly slots: number;
   readonly sold: number;
   /** Sales from reserves, and commands that had to recall reserves. */
-  readonly soldAlone: number;
+  readonly soldOffline: number;
   readonly recalls: number;
   readonly messages: ReadonlyMap<string, number>;
   readonly crashPoints: Site['crashPoints'];
@@ -102,7 +102,7 @@ export function randomRun(options: RunOptions): RunResult {
     steps: site.steps,
     slots: site.checker.length,
     sold: site.sold(ids[0]!),
-    soldAlone: site.checker.reserves.answered.size,
+    soldOffline: site.checker.reserves.answered.size,
     recalls: site.checker.reserves.recalls,
     messages: site.messageCounts,
     crashPoints: site.crashPoints,

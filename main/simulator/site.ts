@@ -405,7 +405,7 @@ export class Site {
     const known = this.kiosk(kiosk).answer(command);
     if (known !== null) {
       asked.result = known;
-      this.checker.onAnswer(command, known);
+      this.checker.onResponse(command, known);
       return asked;
     }
     const open = this.asked.get(kiosk) ?? new Set<Asked>();
@@ -434,7 +434,7 @@ export class Site {
       supports: options.supports?.get(id) ?? (keep === undefined ? 1 : RESERVES_VERSION),
       certificate: () => String(id),
       isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
-      maySellAlone: () => true,
+      maySellOffline: () => true,
       isFenced: () => false,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
@@ -444,7 +444,7 @@ export class Site {
       founders: Array.from({ length: options.founders }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
-    const member = { ...memberOf(id), priority: options.priorities?.get(id) ?? 0 };
+    const member = { ...makeMember(id), priority: options.priorities?.get(id) ?? 0 };
     return new SimulatedKiosk(id, member, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this.random, {
       now: () => this.now,
       after: (delayMs, run) => this.schedule.after(delayMs, run),
@@ -519,7 +519,7 @@ export class Site {
       if (result === null) continue;
       asked.result = result;
       this.asked.get(kiosk.id)!.delete(asked);
-      this.checker.onAnswer(asked.command, result);
+      this.checker.onResponse(asked.command, result);
     }
   }
 
@@ -639,6 +639,6 @@ function pair(from: KioskId, to: KioskId): string {
   return `${from}>${to}`;
 }
 
-function memberOf(kiosk: KioskId): Member {
+function makeMember(kiosk: KioskId): Member {
   return { kiosk, incarnation: `incarnation${kiosk}`, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
 }

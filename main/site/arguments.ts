@@ -82,7 +82,7 @@ export type SiteCommand =
     }
   | { readonly command: 'rotate' | 'drop-old-keys' | 'check' | 'list'; readonly folder: string };
 
-export type SiteArguments = { readonly ok: true; readonly value: SiteCommand } | { readonly ok: false; readonly sentence: string };
+export type SiteArguments = { readonly ok: true; readonly value: SiteCommand } | { readonly ok: false; readonly message: string };
 
 const OPTIONS = {
   create: ['site', 'kiosks', 'members', 'host', 'base-port', 'currency', 'time-zone', 'event', 'from'],
@@ -105,10 +105,10 @@ export function readSiteArguments(args: readonly string[]): SiteArguments {
     return { ok: true, value: read(args) };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'ERR_PARSE_ARGS_INVALID_OPTION_VALUE') return { ok: false, sentence: `${/--[a-z-]+/.exec(message)?.[0]} needs a value` };
+    if (code === 'ERR_PARSE_ARGS_INVALID_OPTION_VALUE') return { ok: false, message: `${/--[a-z-]+/.exec(message)?.[0]} needs a value` };
     // Drop the advice that parseArgs adds.
-    if (code?.startsWith('ERR_PARSE_ARGS')) return { ok: false, sentence: message.split(/[.\n]/)[0] ?? message };
-    if (error instanceof UsageError) return { ok: false, sentence: message };
+    if (code?.startsWith('ERR_PARSE_ARGS')) return { ok: false, message: message.split(/[.\n]/)[0] ?? message };
+    if (error instanceof UsageError) return { ok: false, message: message };
     throw error;
   }
 }
@@ -134,7 +134,7 @@ function read(args: readonly string[]): SiteCommand {
         basePort: whole(text('base-port'), '--base-port', PORT_MAX),
         currency: currency(text('currency')),
         timeZone: timeZone(text('time-zone')),
-        events: distinct(texts('event').map(eventOf)),
+        events: distinct(texts('event').map(parseEvent)),
         from: text('from'),
       };
     }
@@ -234,7 +234,7 @@ function timeZone(text: string | null): string | null {
 }
 
 /** Reads ID=CAPACITY[:PRICE_CENTS] as an event with one category. */
-export function eventOf(text: string): EventSpec {
+export function parseEvent(text: string): EventSpec {
   const [, id = '', capacity = '', price = '0'] = /^([^=]*)=(\d{1,9})(?::(\d{1,9}))?$/.exec(text) ?? [];
   const event = eventSchema.safeParse({
     id,

@@ -10,10 +10,10 @@ import {
   type Bundle,
   bundleFolder,
   checkBundle,
-  expiryOf,
-  type Loaded,
   loadSite,
-  serialOf,
+  type Result,
+  readExpiry,
+  readSerial,
   siteFileIn,
 } from './load';
 import { ownCommand } from './remedies';
@@ -30,7 +30,7 @@ export interface SiteCheck {
 }
 
 /** Checks a site's folder. Every kiosk's bundle must be there only if the authority is there too. */
-export async function checkSite(folder: string): Promise<Loaded<SiteCheck>> {
+export async function checkSite(folder: string): Promise<Result<SiteCheck>> {
   const loaded = await loadSite(siteFileIn(folder));
   if (!loaded.ok) return loaded;
   const { uid, kiosks, revoked = [] } = loaded.value;
@@ -69,15 +69,15 @@ async function bundleProblems(
     return [`the bundle in ${target} is of another authority than the one in ${authorityFolder(folder)}: the two can't link`];
   }
   const renewal = `${ownCommand('site')} renew ${folder} --kiosk ${kiosk}`;
-  if (revoked.includes(serialOf(cert))) return [`the certificate in ${target} is revoked: make a new one with \`${renewal}\``];
-  const expires = expiryOf({ key, cert, ca });
+  if (revoked.includes(readSerial(cert))) return [`the certificate in ${target} is revoked: make a new one with \`${renewal}\``];
+  const expires = readExpiry({ key, cert, ca });
   if (expires < Date.now() + EXPIRY_WARNING_MS)
     return [`the certificate in ${target} expires on ${new Date(expires).toISOString().slice(0, 10)}: make a new one with \`${renewal}\``];
   const ticketKey = await loadTicketKey(folder, kiosk, uid);
-  if (!ticketKey.ok) return [ticketKey.sentence];
+  if (!ticketKey.ok) return [ticketKey.message];
   const publicKeys = await loadTicketPublicKeys(folder);
   // The kiosk itself does not need this file. It is for checking tickets elsewhere.
-  if (!publicKeys.ok && authority !== null) return [publicKeys.sentence];
+  if (!publicKeys.ok && authority !== null) return [publicKeys.message];
   const [own] = ticketKey.value.publicKeys;
   const [newest] = publicKeys.ok ? publicKeys.value : [];
   if (publicKeys.ok && !publicKeys.value.some((key) => own?.equals(key)))

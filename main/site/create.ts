@@ -7,7 +7,7 @@ import { writeDurably } from '../storage/files';
 import { createAuthority, createKioskCertificate, type KeyAndCertificate } from './authority';
 import { makeSiteFolder, writeKey } from './files';
 import { kiosksInUse, recordIssued } from './issued';
-import { authorityFolder, BUNDLE_FILES, bundleFolder, type Loaded, loadSite, refused, serialOf, siteFileIn, subjectPart } from './load';
+import { authorityFolder, BUNDLE_FILES, bundleFolder, loadSite, type Result, readSerial, refused, siteFileIn, subjectPart } from './load';
 import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticketPublicFile } from './ticketKeys';
 
 const UID_BYTES = 12;
@@ -37,11 +37,11 @@ export interface CreateOptions {
 }
 
 /** Makes a site: site.json, its authority and a bundle per kiosk. Never overwrites an existing site. */
-export async function createSite(options: CreateOptions): Promise<Loaded<{ readonly site: SiteFile }>> {
+export async function createSite(options: CreateOptions): Promise<Result<{ readonly site: SiteFile }>> {
   const { folder } = options;
   const file = siteFileIn(folder);
   if (await exists(file)) return refused(`there is a site in ${folder} already; choose another folder, or remove that one`);
-  const draft = draftOf(options);
+  const draft = draftSite(options);
   const parsed = parseSite(JSON.stringify(draft));
   if (!parsed.ok) return refused(`no site can be made of this: ${parsed.message}`);
   // Left by an interrupted creation, which can start over.
@@ -63,7 +63,7 @@ export async function createSite(options: CreateOptions): Promise<Loaded<{ reado
 }
 
 /** Makes a new key for signing tickets, or (`drop`) makes the old ones invalid. @returns the number of valid keys */
-export async function changeTicketKeys(folder: string, drop: boolean): Promise<Loaded<number>> {
+export async function changeTicketKeys(folder: string, drop: boolean): Promise<Result<number>> {
   const loaded = await loadSite(siteFileIn(folder));
   if (!loaded.ok) return loaded;
   const authority = await readAuthority(folder, loaded.value);
@@ -91,7 +91,7 @@ export interface AddOptions {
 }
 
 /** Adds a kiosk to the site file and makes its bundle, or makes a missing bundle of a kiosk that is already in the file. */
-export async function addKiosk(options: AddOptions): Promise<Loaded<KioskSpec>> {
+export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> {
   const { folder, kiosk } = options;
   const file = siteFileIn(folder);
   const loaded = await loadSite(file);
@@ -121,7 +121,7 @@ export async function addKiosk(options: AddOptions): Promise<Loaded<KioskSpec>> 
   return { ok: true, value: spec };
 }
 
-function draftOf(options: CreateOptions): SiteFile {
+function draftSite(options: CreateOptions): SiteFile {
   const { from, currency, timeZone } = options;
   const kiosks = Array.from({ length: options.kiosks }, (_, index): KioskSpec => {
     const id = index + 1;
@@ -140,7 +140,7 @@ function draftOf(options: CreateOptions): SiteFile {
   };
 }
 
-function freeAddress(site: SiteFile, options: AddOptions): Loaded<{ host: string; port: number }> {
+function freeAddress(site: SiteFile, options: AddOptions): Result<{ host: string; port: number }> {
   const hosts = new Set(site.kiosks.map((kiosk) => kiosk.host));
   const [only] = hosts;
   const host = options.host ?? (hosts.size === 1 ? only : undefined);
@@ -150,7 +150,7 @@ function freeAddress(site: SiteFile, options: AddOptions): Loaded<{ host: string
 }
 
 /** Reads the authority, and checks that it is this site's. Another one would replace good bundles with useless ones. */
-export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Loaded<KeyAndCertificate>> {
+export async function readAuthority(folder: string, { uid }: SiteFile): Promise<Result<KeyAndCertificate>> {
   const target = authorityFolder(folder);
   try {
     const [key, cert] = await Promise.all([
@@ -178,7 +178,7 @@ export async function writeBundle(
 ): Promise<void> {
   const target = bundleFolder(folder, kiosk);
   const pair = await createKioskCertificate(authority, kiosk, host, days);
-  await recordIssued(folder, kiosk, serialOf(pair.cert));
+  await recordIssued(folder, kiosk, readSerial(pair.cert));
   await writePair(target, BUNDLE_FILES, pair);
   await copyTicketKey(authorityFolder(folder), target);
   await writeDurably(path.join(target, BUNDLE_FILES.ca), authority.cert, FILE_MODE);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
 import { Credentials } from './credentials';
-import { type Bundle, bundleFolder, expiryOf, loadBundle, siteFileIn } from './load';
+import { type Bundle, bundleFolder, loadBundle, readExpiry, siteFileIn } from './load';
 import { runSite } from './program';
 
 const HOUR_MS = 60 * 60 * 1000;
@@ -20,7 +20,7 @@ beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-credentials-'));
   expect(await runSite(['create', folder, '--site', 'one', '--kiosks', '1'], QUIET)).toBe(0);
   const loaded = await loadBundle(folder, 1);
-  if (!loaded.ok) throw new Error(loaded.sentence);
+  if (!loaded.ok) throw new Error(loaded.message);
   bundle = loaded.value;
   now = Date.now();
   said = [];
@@ -31,7 +31,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 
 describe("a kiosk's certificate", () => {
   it('is warned about once a day from 45 days before it expires, and after that', async () => {
-    const ends = expiryOf(bundle);
+    const ends = readExpiry(bundle);
     now = ends - EXPIRY_WARNING_MS - HOUR_MS;
     await credentials.renewed();
     expect([credentials.view, said]).toEqual([{ expiresAt: ends, state: 'good' }, []]);
@@ -56,7 +56,7 @@ describe("a kiosk's certificate", () => {
     const certificate = path.join(bundleFolder(folder, 1), 'kiosk.crt');
     expect(await runSite(['renew', folder], QUIET)).toBe(0);
     const renewed = await loadBundle(folder, 1);
-    if (!renewed.ok) throw new Error(renewed.sentence);
+    if (!renewed.ok) throw new Error(renewed.message);
     // An incomplete copy: a key without its certificate.
     await writeFile(certificate, bundle.cert);
     expect(await credentials.renewed()).toBeNull();

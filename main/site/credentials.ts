@@ -2,8 +2,8 @@ import path from 'node:path';
 import type { CertificateView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
-import { type Said, said } from '../../shared/i18n/messages';
-import { BUNDLE_FILES, type Bundle, beginOf, bundleFolder, expiryOf, loadBundle } from './load';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { BUNDLE_FILES, type Bundle, bundleFolder, loadBundle, readExpiry, readValidFrom } from './load';
 import { renewal } from './remedies';
 import { Watched } from './watched';
 
@@ -31,8 +31,8 @@ export class Credentials {
     private readonly options: CredentialsOptions,
     private current: Bundle,
   ) {
-    this.beginsAt = beginOf(current);
-    this.expiresAt = expiryOf(current);
+    this.beginsAt = readValidFrom(current);
+    this.expiresAt = readExpiry(current);
     const folder = bundleFolder(path.dirname(options.sitePath), options.kiosk);
     this.files = new Watched(Object.values(BUNDLE_FILES).map((name) => path.join(folder, name)));
   }
@@ -47,10 +47,10 @@ export class Credentials {
   }
 
   /** Why no other kiosk links with this one: its certificate is not valid now. Null if it is. */
-  get hindrance(): Said | null {
+  get linkError(): LocalizedMessage | null {
     const { kiosk, now } = this.options;
     if (!this.early && now() < this.expiresAt) return null;
-    return said('not_valid_now', kiosk, new Date(now()).toISOString().slice(0, 10));
+    return localized('not_valid_now', kiosk, new Date(now()).toISOString().slice(0, 10));
   }
 
   get view(): CertificateView {
@@ -67,8 +67,8 @@ export class Credentials {
     const loaded = await loadBundle(path.dirname(sitePath), kiosk, uid);
     if (loaded.ok && (loaded.value.cert !== this.current.cert || loaded.value.ca !== this.current.ca)) {
       this.current = loaded.value;
-      this.beginsAt = beginOf(loaded.value);
-      this.expiresAt = expiryOf(loaded.value);
+      this.beginsAt = readValidFrom(loaded.value);
+      this.expiresAt = readExpiry(loaded.value);
       this.toldAt = Number.NEGATIVE_INFINITY;
       log(`the certificate of kiosk ${kiosk} was renewed: it is good until ${new Date(this.view.expiresAt).toISOString()}`);
       return loaded.value;

@@ -18,7 +18,7 @@ export function homeFolder(environment: Environment = process.env): string {
 }
 
 /** Where kiosks note how far their journals have got. It is outside the data folders, so that nobody restores both. */
-export function witnessFolder(environment: Environment = process.env): string {
+export function highWaterMarkFolder(environment: Environment = process.env): string {
   const home = os.homedir();
   if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? path.join(home, 'AppData', 'Local'), 'quorum-kiosk');
   return path.join(environment.XDG_STATE_HOME || path.join(home, '.local', 'state'), 'quorum-kiosk');

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { createSite } from './create';
 import { installationFile } from './folders';
-import { findUnattended, installUnattended, kioskOf, readInstallation } from './installation';
+import { findUnattended, installUnattended, locateKiosk, readInstallation } from './installation';
 import { writeProvisioning } from './provisioning';
 
 let folder: string;
@@ -18,7 +18,7 @@ beforeAll(async () => {
   const site = path.join(folder, 'site');
   await createSite({ folder: site, site: 'gate', kiosks: 2, members: 1, host: '127.0.0.1', basePort: 7401, events, from: null });
   const written = await writeProvisioning(site, folder, 2);
-  if (!written.ok) throw new Error(written.sentence);
+  if (!written.ok) throw new Error(written.message);
   provisioning = written.value[0]!.file;
   code = path.join(folder, 'code');
   await writeFile(code, `${written.value[0]!.code}\n`);
@@ -41,7 +41,7 @@ describe('an unattended setup', () => {
     const expected = { version: 1, site: 'gate', kiosk: 2, ...choices, metrics: null } as const;
     expect(installed).toEqual({ ok: true, value: expected });
     expect(await readInstallation(home)).toEqual({ ok: true, value: expected });
-    expect(kioskOf(expected, home)).toEqual({ kiosk: 2, sitePath: path.join(home, 'gate', 'site.json') });
+    expect(locateKiosk(expected, home)).toEqual({ kiosk: 2, sitePath: path.join(home, 'gate', 'site.json') });
     expectMode(await stat(installationFile(home)), 0o600);
     // The code is not saved anywhere.
     expect(await readFile(installationFile(home), 'utf8')).not.toContain('code');
@@ -52,7 +52,7 @@ describe('an unattended setup', () => {
     expect(found).toMatchObject({ ok: true, value: { provisioning, codeFile: code, choices: { kioskMode: true, startAtLogin: false } } });
     expect(await findUnattended(['--provision', provisioning])).toMatchObject({
       ok: false,
-      sentence: expect.stringContaining('belong together'),
+      message: expect.stringContaining('belong together'),
     });
     expect(await findUnattended([], path.join(folder, 'none'))).toEqual({ ok: true, value: null });
   });
@@ -64,7 +64,7 @@ describe('an unattended setup', () => {
     await writeFile(wrong, 'AAAAA-AAAAA-AAAAA-AAAAA');
     const tried = async (source: { provisioning: string; codeFile: string }) => {
       const result = await installUnattended({ ...source, choices }, home);
-      return result.ok ? 'installed' : result.sentence;
+      return result.ok ? 'installed' : result.message;
     };
     expect(await tried({ provisioning, codeFile: wrong })).toContain('does not open');
     expect(await tried({ provisioning: path.join(folder, 'none'), codeFile: code })).toContain('there is no provisioning file');
@@ -87,7 +87,7 @@ describe('an unattended setup', () => {
     const packed = await installUnattended({ provisioning, codeFile: code, choices }, home, resources);
     expect(packed).toMatchObject({
       ok: false,
-      sentence: expect.stringMatching(/for site gate, but this program was made for other/),
+      message: expect.stringMatching(/for site gate, but this program was made for other/),
     });
     expect(await readInstallation(home)).toEqual({ ok: true, value: null });
     const order = path.join(folder, 'bad.json');

@@ -5,10 +5,10 @@ import { PROVISIONING_MAX_LENGTH } from '../../shared/api/assistant';
 import { settingsSchema } from '../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { portSchema, type SiteFile, siteIdSchema } from '../../shared/domain/site';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { makeFolder, writeDurably } from '../storage/files';
 import { fromCaller, homeFolder, installationFile, installedSiteFile } from './folders';
-import { type Loaded, loadSite, refused } from './load';
+import { loadSite, type Result, refused } from './load';
 import { installProvisioning, openProvisioning, type Provisioning } from './provisioning';
 
 /** How this machine was set up for this user: the kiosk to start if no other is named. */
@@ -49,7 +49,7 @@ const FILE_MODE = 0o600;
 const FOLDER_MODE = 0o700;
 
 /** How this machine was set up; null if it was not. */
-export async function readInstallation(home: string = homeFolder()): Promise<Loaded<Installation | null>> {
+export async function readInstallation(home: string = homeFolder()): Promise<Result<Installation | null>> {
   const file = installationFile(home);
   const text = await readText(file);
   if (!text.ok) return text;
@@ -64,12 +64,12 @@ export async function install(
   provisioning: Provisioning,
   choices: InstallationChoices,
   home: string = homeFolder(),
-): Promise<Loaded<Installation>> {
+): Promise<Result<Installation>> {
   const { site, kiosk } = provisioning;
   const placed = await installProvisioning(provisioning, path.join(home, site.site));
   if (!placed.ok) return placed;
   const before = await readInstallation(home);
-  const metrics = before.ok && isOf(before.value, provisioning) ? before.value.metrics : null;
+  const metrics = before.ok && isSameKiosk(before.value, provisioning) ? before.value.metrics : null;
   const installation: Installation = { version: 1, site: site.site, kiosk, ...choices, metrics };
   await makeFolder(home, FOLDER_MODE);
   await writeInstallation(installation, home);
@@ -81,7 +81,7 @@ export async function writeInstallation(installation: Installation, home: string
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`, FILE_MODE);
 }
 
-function isOf(before: Installation | null, { site, kiosk }: Provisioning): before is Installation {
+function isSameKiosk(before: Installation | null, { site, kiosk }: Provisioning): before is Installation {
   return before?.site === site.site && before.kiosk === kiosk;
 }
 
@@ -96,7 +96,7 @@ export interface UnattendedSource {
  * Looks for an unattended setup: `--provision FILE --code-file FILE`, or the operator's file. Null if there is none and somebody
  * has to be asked.
  */
-export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Loaded<UnattendedSource | null>> {
+export async function findUnattended(args: readonly string[], file: string = UNATTENDED_FILE): Promise<Result<UnattendedSource | null>> {
   const option = (name: string) => {
     const at = args.findIndex((word) => word === name || word.startsWith(`${name}=`));
     if (at < 0) return null;
@@ -139,10 +139,10 @@ export async function packedSite(resources: string | undefined = process.resourc
 }
 
 /** Opens a provisioning file with its code. Refuses one of another site than this installer was built for. */
-export async function openOwn(text: string, code: string, packed: SiteFile | null): Promise<Loaded<Provisioning>> {
+export async function openOwn(text: string, code: string, packed: SiteFile | null): Promise<Result<Provisioning>> {
   const opened = await openProvisioning(text, code);
   if (!opened.ok || packed === null || opened.value.site.uid === packed.uid) return opened;
-  return refused(said('packed_for_other_site', opened.value.site.site, packed.site));
+  return refused(localized('packed_for_other_site', opened.value.site.site, packed.site));
 }
 
 /** Runs an unattended setup. */
@@ -150,7 +150,7 @@ export async function installUnattended(
   { provisioning, codeFile, choices }: UnattendedSource,
   home?: string,
   resources?: string,
-): Promise<Loaded<Installation>> {
+): Promise<Result<Installation>> {
   const [text, code] = [await readText(provisioning), await readText(codeFile)];
   if (!text.ok) return text;
   if (!code.ok) return code;
@@ -164,7 +164,7 @@ export async function installUnattended(
 
 /** A new provisioning file for the same kiosk keeps the earlier choices, except those given again. */
 function renewed(before: Installation | null, provisioning: Provisioning, choices: InstallationChoices): InstallationChoices {
-  if (!isOf(before, provisioning)) return choices;
+  if (!isSameKiosk(before, provisioning)) return choices;
   return {
     kioskMode: choices.kioskMode || before.kioskMode,
     startAtLogin: choices.startAtLogin || before.startAtLogin,
@@ -174,11 +174,11 @@ function renewed(before: Installation | null, provisioning: Provisioning, choice
 }
 
 /** The arguments for starting the installed kiosk. */
-export function kioskOf({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
+export function locateKiosk({ site, kiosk }: Installation, home?: string): { readonly kiosk: KioskId; readonly sitePath: string } {
   return { kiosk, sitePath: installedSiteFile(site, home) };
 }
 
-async function readText(file: string): Promise<Loaded<string | null>> {
+async function readText(file: string): Promise<Result<string | null>> {
   try {
     const text = await readFile(file, 'utf8');
     return text.length > PROVISIONING_MAX_LENGTH ? refused(`${file} is too long: it is the wrong file`) : { ok: true, value: text };

@@ -26,13 +26,13 @@ export async function issuedTo(siteFolder: string, kiosk: KioskId): Promise<read
 }
 
 /** Whether a kiosk's newest certificate is revoked: it was stolen and has not been replaced yet. */
-export async function isShutOut(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
+export async function isFenced(siteFolder: string, kiosk: KioskId, { revoked = [] }: SiteFile): Promise<boolean> {
   const newest = (await issuedTo(siteFolder, kiosk)).at(-1);
   return newest !== undefined && revoked.includes(newest);
 }
 
 export async function kiosksInUse(siteFolder: string, site: SiteFile): Promise<readonly KioskId[]> {
   const kiosks: KioskId[] = [];
-  for (const { id } of site.kiosks) if (!(await isShutOut(siteFolder, id, site))) kiosks.push(id);
+  for (const { id } of site.kiosks) if (!(await isFenced(siteFolder, id, site))) kiosks.push(id);
   return kiosks;
 }

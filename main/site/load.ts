@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { certificateName, type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
-import { englishOf, type Said, saidOf } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { filesAnew, isInstalled, ownCommand, renewal } from './remedies';
 
 /** A value, or a message that says why there is none. */
-export type Loaded<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly sentence: string; readonly said: Said };
+export type Result<T> =
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string; readonly said: LocalizedMessage };
 
 /** What a kiosk needs to link with others: its key, its certificate and the authority's certificate, in PEM. */
 export interface Bundle {
@@ -19,9 +20,9 @@ export interface Bundle {
 /** The file names of a bundle. */
 export const BUNDLE_FILES = { key: 'kiosk.key', cert: 'kiosk.crt', ca: 'ca.crt' } as const;
 
-export function refused(why: string | Said): { readonly ok: false; readonly sentence: string; readonly said: Said } {
-  const said = typeof why === 'string' ? saidOf(why) : why;
-  return { ok: false, sentence: englishOf(said), said };
+export function refused(why: string | LocalizedMessage): { readonly ok: false; readonly message: string; readonly said: LocalizedMessage } {
+  const said = typeof why === 'string' ? describeError(why) : why;
+  return { ok: false, message: toEnglish(said), said };
 }
 
 export function siteFileIn(folder: string): string {
@@ -39,7 +40,7 @@ export function bundleFolder(siteFolder: string, kiosk: KioskId): string {
 }
 
 /** Reads and checks a site file. An error names the file and the place in it. */
-export async function loadSite(file: string): Promise<Loaded<SiteFile>> {
+export async function loadSite(file: string): Promise<Result<SiteFile>> {
   const demo = isInstalled() ? '' : ', or run `npm start` for the demo site';
   const make = `make one with \`${ownCommand('site')} create <folder> --site ID\`${demo}`;
   const text = readText(file, 'site file', filesAnew(file, make));
@@ -47,7 +48,7 @@ export async function loadSite(file: string): Promise<Loaded<SiteFile>> {
 }
 
 /** Checks the text of a site file. `file` is only used in the error. */
-export function parseSiteText(file: string, text: string): Loaded<SiteFile> {
+export function parseSiteText(file: string, text: string): Result<SiteFile> {
   // Some editors write a byte order mark at the start.
   const parsed = parseSite(text.replace(/^\uFEFF/, ''));
   if (parsed.ok) return { ok: true, value: parsed.site };
@@ -56,7 +57,7 @@ export function parseSiteText(file: string, text: string): Loaded<SiteFile> {
 }
 
 /** The kiosk's entry in the site file. */
-export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Loaded<KioskSpec> {
+export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<KioskSpec> {
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
   const known = site.kiosks.map(({ id }) => id).join(', ');
@@ -67,7 +68,7 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Loaded<
  * Reads and checks a kiosk's bundle. With `uid`, it must also belong to that site.
  * @param now null accepts a bundle that is not valid at this time: the clock may be set later
  */
-export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: string, now: Date | null = new Date()): Promise<Loaded<Bundle>> {
+export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: string, now: Date | null = new Date()): Promise<Result<Bundle>> {
   const folder = bundleFolder(siteFolder, kiosk);
   const make = `make it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\`, or copy it from where the site was made`;
   const remedy = filesAnew(folder, make);
@@ -113,22 +114,22 @@ export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now:
 }
 
 /** When a bundle stops being valid, in ms since 1970. */
-export function expiryOf(bundle: Bundle): number {
+export function readExpiry(bundle: Bundle): number {
   return Math.min(...[bundle.cert, bundle.ca].map((text) => Date.parse(new X509Certificate(text).validTo)));
 }
 
 /** When a bundle starts being valid, in ms since 1970. */
-export function beginOf(bundle: Bundle): number {
+export function readValidFrom(bundle: Bundle): number {
   return Math.max(...[bundle.cert, bundle.ca].map((text) => Date.parse(new X509Certificate(text).validFrom)));
 }
 
 /** The serial number, as in the site file's list of revoked certificates. */
-export function serialOf(certificate: string): string {
+export function readSerial(certificate: string): string {
   return new X509Certificate(certificate).serialNumber.toUpperCase();
 }
 
 /** Reads synchronously: while a kiosk starts, waiting for another thread takes longer than reading a small file. */
-function readText(file: string, what: string, remedy: string): Loaded<string> {
+function readText(file: string, what: string, remedy: string): Result<string> {
   try {
     return { ok: true, value: readFileSync(file, 'utf8') };
   } catch (error) {

@@ -2,14 +2,14 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { plainMoney } from '../../shared/domain/money';
 import type { SiteFile } from '../../shared/domain/site';
-import { eventOf, readSiteArguments, SITE_HELP, type SiteCommand } from './arguments';
+import { parseEvent, readSiteArguments, SITE_HELP, type SiteCommand } from './arguments';
 import { checkSite } from './check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from './create';
 import { fromCaller } from './folders';
-import { type Loaded, loadSite, refused, siteFileIn } from './load';
+import { loadSite, type Result, refused, siteFileIn } from './load';
 import { writeProvisioning } from './provisioning';
 import { ownCommand } from './remedies';
-import { renewSite, revokeKiosk, shutOutStolen } from './renew';
+import { fenceStolen, renewSite, revokeKiosk } from './renew';
 
 const KIOSKS = 5;
 const MEMBERS = 3;
@@ -30,27 +30,27 @@ export interface Output {
 export async function runSite(args: readonly string[], output: Output): Promise<number> {
   const command = readSiteArguments(args);
   if (!command.ok) {
-    output.error(`${command.sentence}; see ${ownCommand('site')} --help\n`);
+    output.error(`${command.message}; see ${ownCommand('site')} --help\n`);
     return USAGE_ERROR;
   }
-  const done = await carryOut(command.value).catch((error: NodeJS.ErrnoException): Done => {
+  const done = await execute(command.value).catch((error: NodeJS.ErrnoException): Done => {
     if (error.code === undefined || error.path === undefined) throw error;
     return refused(`${error.path} can't be used (${error.code}): choose a folder that you can write to`);
   });
   if (done.ok) output.out(done.value);
-  else output.error(`${done.sentence}\n`);
+  else output.error(`${done.message}\n`);
   if (done.ok) return OK;
   return 'usageError' in done ? USAGE_ERROR : REFUSED;
 }
 
 /** The text to print, or why it failed. */
-type Done = Loaded<string> | { readonly ok: false; readonly sentence: string; readonly usageError: true };
+type Done = Result<string> | { readonly ok: false; readonly message: string; readonly usageError: true };
 
-function usageError(sentence: string): Done {
-  return { ok: false, sentence: `${sentence}; see ${ownCommand('site')} --help`, usageError: true };
+function usageError(message: string): Done {
+  return { ok: false, message: `${message}; see ${ownCommand('site')} --help`, usageError: true };
 }
 
-function carryOut(command: SiteCommand): Promise<Done> {
+function execute(command: SiteCommand): Promise<Done> {
   switch (command.command) {
     case 'help':
       return Promise.resolve({ ok: true, value: SITE_HELP });
@@ -90,7 +90,7 @@ async function create(command: Extract<SiteCommand, { command: 'create' }>): Pro
   const basePort = command.basePort ?? BASE_PORT;
   if (basePort + kiosks - 1 > PORT_MAX)
     return usageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
-  const events = command.events.length > 0 ? command.events : (like?.events ?? [eventOf(DEFAULT_EVENT)]);
+  const events = command.events.length > 0 ? command.events : (like?.events ?? [parseEvent(DEFAULT_EVENT)]);
   const { currency, timeZone } = command;
   const host = command.host ?? LOCAL_HOST;
   const made = await createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from: like });
@@ -122,9 +122,9 @@ async function renew(command: Extract<SiteCommand, { command: 'renew' }>): Promi
 }
 
 async function stolen(folder: string, kiosk: KioskId): Promise<Done> {
-  const shutOut = await shutOutStolen(folder, kiosk);
-  if (!shutOut.ok) return shutOut;
-  const { certificates, others } = shutOut.value;
+  const fence = await fenceStolen(folder, kiosk);
+  if (!fence.ok) return fence;
+  const { certificates, others } = fence.value;
   return {
     ok: true,
     value: `site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets

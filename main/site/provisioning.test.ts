@@ -47,7 +47,7 @@ beforeAll(async () => {
   site = path.join(folder, 'site');
   expect((await run('create', site, '--site', 'stadium', '--kiosks', '3')).status).toBe(0);
   const gathered = await gatherProvisioning(site, 2);
-  if (!gathered.ok) throw new Error(gathered.sentence);
+  if (!gathered.ok) throw new Error(gathered.message);
   contents = gathered.value;
   code = newCode();
   sealed = await sealProvisioning(contents, code);
@@ -59,7 +59,7 @@ describe('a provisioning file', () => {
     expect(readProvisioningHeader(sealed)).toMatchObject({ ok: true, value: { site: 'stadium', kiosk: 2, name: 'Kiosk 2' } });
     expect(sealed).not.toContain('PRIVATE');
     expect(await openProvisioning(sealed, code)).toEqual({ ok: true, value: contents });
-    expect(await openProvisioning(sealed, newCode())).toMatchObject({ ok: false, sentence: expect.stringContaining('does not open') });
+    expect(await openProvisioning(sealed, newCode())).toMatchObject({ ok: false, message: expect.stringContaining('does not open') });
   });
 
   it('accepts a code with typical typing differences', async () => {
@@ -92,10 +92,10 @@ describe('a provisioning file', () => {
 
   it('is refused if its contents do not belong together', async () => {
     const third = await gatherProvisioning(site, 3);
-    if (!third.ok) throw new Error(third.sentence);
+    if (!third.ok) throw new Error(third.message);
     const tried = async (changed: Partial<Provisioning>) => {
       const opened = await openProvisioning(await sealProvisioning({ ...contents, ...changed }, code), code);
-      return opened.ok ? 'opened' : opened.sentence;
+      return opened.ok ? 'opened' : opened.message;
     };
     expect(await tried({})).toBe('opened');
     expect(await tried({ bundle: third.value.bundle })).toMatch(/is that of kiosk-3, not of kiosk-2/);
@@ -130,7 +130,7 @@ describe('a provisioning file', () => {
     expect(await readdir(path.join(home, 'certificates'))).toEqual(['kiosk-2']);
     expect((await installProvisioning(contents, home)).ok).toBe(true);
     const other = { ...contents, site: { ...contents.site, uid: 'another0' } };
-    expect(await installProvisioning(other, home)).toMatchObject({ ok: false, sentence: expect.stringContaining('another site') });
+    expect(await installProvisioning(other, home)).toMatchObject({ ok: false, message: expect.stringContaining('another site') });
   });
 });
 

@@ -4,14 +4,14 @@ import { z } from 'zod';
 import { PROVISIONING_MAX_LENGTH } from '../../shared/api/assistant';
 import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { siteIdSchema, siteSchema } from '../../shared/domain/site';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { makeFolder, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';
 import { makeSiteFolder, readIfThere, writeKey } from './files';
-import { isShutOut, kiosksInUse } from './issued';
-import { BUNDLE_FILES, bundleFolder, checkBundle, type Loaded, loadBundle, loadSite, refused, siteFileIn } from './load';
+import { isFenced, kiosksInUse } from './issued';
+import { BUNDLE_FILES, bundleFolder, checkBundle, loadBundle, loadSite, type Result, refused, siteFileIn } from './load';
 import { ownCommand } from './remedies';
-import { CIPHER, COST, COST_MAX, keyOf, newCode, SALT_BYTES, TAG_BYTES } from './seal';
+import { CIPHER, COST, COST_MAX, deriveKey, newCode, SALT_BYTES, TAG_BYTES } from './seal';
 import { TICKET_KEY_FILE, ticketPublicFile } from './ticketKeys';
 
 /**
@@ -66,7 +66,7 @@ function label({ format, version, site, uid, kiosk, name }: ProvisioningHeader, 
 }
 
 /** Collects the contents for one kiosk. */
-export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Promise<Loaded<Provisioning>> {
+export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Promise<Result<Provisioning>> {
   const site = await loadSite(siteFileIn(siteFolder));
   if (!site.ok) return site;
   if (!site.value.kiosks.some(({ id }) => id === kiosk)) {
@@ -74,7 +74,7 @@ export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Pr
       `kiosk ${kiosk} is not in ${siteFileIn(siteFolder)}: add it with \`${ownCommand('site')} add ${siteFolder} --kiosk ${kiosk}\``,
     );
   }
-  if (await isShutOut(siteFolder, kiosk, site.value))
+  if (await isFenced(siteFolder, kiosk, site.value))
     return refused(
       `the certificate of kiosk ${kiosk} is revoked: make a new one with \`${ownCommand('site')} renew ${siteFolder} --kiosk ${kiosk}\``,
     );
@@ -106,7 +106,7 @@ export async function sealProvisioning(contents: Provisioning, code: string): Pr
   };
   const salt = randomBytes(SALT_BYTES).toString('hex');
   const iv = randomBytes(IV_BYTES);
-  const cipher = createCipheriv(CIPHER, await keyOf(code, salt, COST), iv).setAAD(label(header, { cost: COST, salt }));
+  const cipher = createCipheriv(CIPHER, await deriveKey(code, salt, COST), iv).setAAD(label(header, { cost: COST, salt }));
   const sealed = Buffer.concat([cipher.update(JSON.stringify(contents), 'utf8'), cipher.final()]);
   const envelope: Envelope = {
     ...header,
@@ -131,7 +131,7 @@ export async function writeProvisioning(
   siteFolder: string,
   target: string,
   only: KioskId | null,
-): Promise<Loaded<readonly WrittenProvisioning[]>> {
+): Promise<Result<readonly WrittenProvisioning[]>> {
   const site = await loadSite(siteFileIn(siteFolder));
   if (!site.ok) return site;
   // Check all kiosks first: a refusal must not leave new files whose codes nobody has seen.
@@ -155,8 +155,8 @@ export async function writeProvisioning(
   return { ok: true, value: written };
 }
 
-function readEnvelope(text: string): Loaded<Envelope> {
-  const no = said('no_provisioning_file');
+function readEnvelope(text: string): Result<Envelope> {
+  const no = localized('no_provisioning_file');
   if (text.length > PROVISIONING_MAX_LENGTH) return refused(no);
   try {
     const parsed = envelopeSchema.safeParse(JSON.parse(text.replace(/^\uFEFF/, '')));
@@ -167,7 +167,7 @@ function readEnvelope(text: string): Loaded<Envelope> {
 }
 
 /** Reads which kiosk a provisioning file is for. This is only verified when the file is opened. */
-export function readProvisioningHeader(text: string): Loaded<ProvisioningHeader> {
+export function readProvisioningHeader(text: string): Result<ProvisioningHeader> {
   const envelope = readEnvelope(text);
   if (!envelope.ok) return envelope;
   const { format, version, site, uid, kiosk, name } = envelope.value;
@@ -175,27 +175,27 @@ export function readProvisioningHeader(text: string): Loaded<ProvisioningHeader>
 }
 
 /** Opens a provisioning file with its code, and checks that its contents belong together. */
-export async function openProvisioning(text: string, code: string): Promise<Loaded<Provisioning>> {
+export async function openProvisioning(text: string, code: string): Promise<Result<Provisioning>> {
   const read = readEnvelope(text);
   if (!read.ok) return read;
   const envelope = read.value;
   let json: string;
   try {
-    const key = await keyOf(code, envelope.salt, envelope.cost);
+    const key = await deriveKey(code, envelope.salt, envelope.cost);
     const decipher = createDecipheriv(CIPHER, key, Buffer.from(envelope.iv, 'hex'), { authTagLength: TAG_BYTES })
       .setAAD(label(envelope, envelope))
       .setAuthTag(Buffer.from(envelope.tag, 'hex'));
     json = decipher.update(envelope.sealed, 'base64', 'utf8') + decipher.final('utf8');
   } catch {
-    return refused(said('wrong_code', envelope.kiosk));
+    return refused(localized('wrong_code', envelope.kiosk));
   }
   const parsed = contentsSchema.safeParse(JSON.parse(json));
-  if (!parsed.success) return refused(said('file_of_other_version'));
+  if (!parsed.success) return refused(localized('file_of_other_version'));
   const { site, kiosk, bundle } = parsed.data;
   if (kiosk !== envelope.kiosk || site.uid !== envelope.uid || !site.kiosks.some(({ id }) => id === kiosk))
-    return refused(said('file_contradicts_itself'));
+    return refused(localized('file_contradicts_itself'));
   const problem = checkBundle('the provisioning file', kiosk, bundle, new Date(), site.uid);
-  return problem === null ? { ok: true, value: parsed.data } : refused(said('file_unusable', problem));
+  return problem === null ? { ok: true, value: parsed.data } : refused(localized('file_unusable', problem));
 }
 
 /**
@@ -205,12 +205,12 @@ export async function openProvisioning(text: string, code: string): Promise<Load
 export async function installProvisioning(
   { site, kiosk, bundle, ticketKey, ticketPublicKey }: Provisioning,
   folder: string,
-): Promise<Loaded<string>> {
+): Promise<Result<string>> {
   const file = siteFileIn(folder);
   if ((await readIfThere(file)) !== null) {
     // If the old file can't be read, the new one replaces it.
     const there = await loadSite(file);
-    if (there.ok && there.value.uid !== site.uid) return refused(said('site_in_the_way', site.site, folder, there.value.uid));
+    if (there.ok && there.value.uid !== site.uid) return refused(localized('site_in_the_way', site.site, folder, there.value.uid));
   }
   const target = bundleFolder(folder, kiosk);
   await makeSiteFolder(folder, PRIVATE_FOLDER_MODE);

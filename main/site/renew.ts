@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { AUTHORITY_DAYS, KIOSK_DAYS, renewAuthority } from './authority';
 import { changeTicketKeys, readAuthority, writeAuthority, writeBundle, writeSite } from './create';
 import { issuedTo, kiosksInUse } from './issued';
-import { expiryOf, findKiosk, type Loaded, loadSite, refused, siteFileIn } from './load';
+import { findKiosk, loadSite, type Result, readExpiry, refused, siteFileIn } from './load';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -23,7 +23,7 @@ export interface Renewed {
  * Makes new keys and certificates for kiosks. If they would outlive the authority's certificate, that is renewed first, with the same
  * key, so that old and new bundles can still link.
  */
-export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<Loaded<Renewed>> {
+export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<Result<Renewed>> {
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
@@ -33,7 +33,7 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
   if (known?.ok === false) return known;
   const lifetime = days ?? KIOSK_DAYS;
   let authority = read.value;
-  if (expiryOf({ key: '', cert: authority.cert, ca: authority.cert }) < Date.now() + Math.min(lifetime, AUTHORITY_DAYS) * DAY_MS) {
+  if (readExpiry({ key: '', cert: authority.cert, ca: authority.cert }) < Date.now() + Math.min(lifetime, AUTHORITY_DAYS) * DAY_MS) {
     authority = await renewAuthority(authority, site.value.site, site.value.uid);
     await writeAuthority(folder, authority);
   }
@@ -50,7 +50,7 @@ export interface Revoked {
 }
 
 /** Revokes every certificate that the kiosk ever had. */
-export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Loaded<Revoked>> {
+export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Result<Revoked>> {
   const file = siteFileIn(folder);
   const site = await loadSite(file);
   if (!site.ok) return site;
@@ -66,7 +66,7 @@ export async function revokeKiosk(folder: string, kiosk: KioskId): Promise<Loade
 }
 
 /** Revokes a stolen kiosk, and makes a new signing key that it does not have. */
-export async function shutOutStolen(folder: string, kiosk: KioskId): Promise<Loaded<Revoked>> {
+export async function fenceStolen(folder: string, kiosk: KioskId): Promise<Result<Revoked>> {
   // Revoke first, so that the kiosk does not get the new key.
   const revoked = await revokeKiosk(folder, kiosk);
   if (!revoked.ok) return revoked;

@@ -42,6 +42,6 @@ export function isLongCode(code: string): boolean {
 const derive = promisify<string, Buffer, number, object, Buffer>(scrypt);
 
 /** @param salt in hexadecimal */
-export function keyOf(code: string, salt: string, cost: number): Promise<Buffer> {
+export function deriveKey(code: string, salt: string, cost: number): Promise<Buffer> {
   return derive(plainCode(code), Buffer.from(salt, 'hex'), KEY_BYTES, { N: 2 ** cost, r: BLOCK_SIZE, p: 1, maxmem: SCRYPT_MEMORY_MAX });
 }

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { createAuthority, createKioskCertificate } from './authority';
-import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, serialOf, siteFileIn } from './load';
+import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial, siteFileIn } from './load';
 import { runSite } from './program';
 
 let root: string;
@@ -47,7 +47,7 @@ async function copyOfModel(): Promise<string> {
 
 async function readSite(of: string): Promise<SiteFile> {
   const loaded = await loadSite(siteFileIn(of));
-  if (!loaded.ok) throw new Error(loaded.sentence);
+  if (!loaded.ok) throw new Error(loaded.message);
   return loaded.value;
 }
 
@@ -438,7 +438,7 @@ describe('loading at the start of a kiosk', () => {
     const site = await readSite(model);
     expect(findKiosk(site, 'site.json', 2)).toMatchObject({ ok: true, value: { id: 2, port: 7402 } });
     const bundle = await loadBundle(model, 2, site.uid);
-    if (!bundle.ok) throw new Error(bundle.sentence);
+    if (!bundle.ok) throw new Error(bundle.message);
     const certificate = new X509Certificate(bundle.value.cert);
     expect(certificate.subject).toBe('CN=kiosk-2');
     expect(certificate.subjectAltName).toBe('DNS:kiosk-2, IP Address:127.0.0.1');
@@ -454,19 +454,19 @@ describe('loading at the start of a kiosk', () => {
   });
 
   it('names the file and says what to do on errors', async () => {
-    const sentence = async (loaded: Promise<{ ok: boolean; sentence?: string }>) => (await loaded).sentence ?? 'none';
-    expect(await sentence(loadSite(path.join(root, 'none.json')))).toMatch(
+    const message = async (loaded: Promise<{ ok: boolean; message?: string }>) => (await loaded).message ?? 'none';
+    expect(await message(loadSite(path.join(root, 'none.json')))).toMatch(
       /there is no site file .*none\.json; make one with `npm run site -- create/,
     );
-    expect(await sentence(loadSite(model))).toMatch(/is a folder; name the file in it/);
+    expect(await message(loadSite(model))).toMatch(/is a folder; name the file in it/);
     expect(findKiosk(await readSite(model), 'f.json', 9)).toMatchObject({
       ok: false,
-      sentence: 'kiosk 9 is not in the site file f.json; it names kiosks 1, 2, 3',
+      message: 'kiosk 9 is not in the site file f.json; it names kiosks 1, 2, 3',
     });
-    expect(await sentence(loadBundle(model, 9))).toMatch(
+    expect(await message(loadBundle(model, 9))).toMatch(
       /there is no key .*kiosk-9.*; make it with `npm run site -- add .* --kiosk 9`, or copy it/,
     );
-    expect(await sentence(loadBundle(model, 2, 'another0'))).toMatch(/of another site/);
+    expect(await message(loadBundle(model, 2, 'another0'))).toMatch(/of another site/);
   });
 
   it('refuses a certificate of another authority, and one that is not valid now', async () => {
@@ -486,7 +486,7 @@ describe('loading at the start of a kiosk', () => {
 describe('the season of examples/', () => {
   it('has valid events', async () => {
     const loaded = await loadSite(path.resolve('examples/ucsb-soccer/site.json'));
-    if (!loaded.ok) throw new Error(loaded.sentence);
+    if (!loaded.ok) throw new Error(loaded.message);
     const { kiosks, members, events } = loaded.value;
     expect([kiosks.length, members]).toEqual([5, [1, 2, 3]]);
     expect(events.length).toBeGreaterThanOrEqual(8);
@@ -509,7 +509,7 @@ describe('the season of examples/', () => {
     );
     expect(await loadSite(folder)).toMatchObject({
       ok: false,
-      sentence: expect.stringMatching(/events: take \d+ bytes, and at most 262144/),
+      message: expect.stringMatching(/events: take \d+ bytes, and at most 262144/),
     });
   });
 });
@@ -542,7 +542,7 @@ describe('renew and revoke', () => {
     const ca = await readFile(path.join(site, 'authority', 'ca.crt'), 'utf8');
     expect(ca).not.toBe(authority.cert);
     const renewed = await loadBundle(site, 2, uid);
-    if (!renewed.ok) throw new Error(renewed.sentence);
+    if (!renewed.ok) throw new Error(renewed.message);
     expect(checkBundle('f', 1, { ...old, ca }, new Date(), uid)).toBeNull();
     expect(checkBundle('f', 2, { ...renewed.value, ca: authority.cert }, new Date(), uid)).toBeNull();
   });
@@ -566,7 +566,7 @@ describe('renew and revoke', () => {
     ['stolen', ['2']],
   ])('%s revokes every certificate that the kiosk ever had, and no other', async (command, kiosk) => {
     const site = await copyOfModel();
-    const serials = async (id: number) => serialOf(await readFile(path.join(bundleFolder(site, id), 'kiosk.crt'), 'utf8'));
+    const serials = async (id: number) => readSerial(await readFile(path.join(bundleFolder(site, id), 'kiosk.crt'), 'utf8'));
     const first = await serials(2);
     await run('renew', site);
     const second = await serials(2);

@@ -5,7 +5,7 @@ import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { withTimeout } from '../../shared/timeout';
 import type { TicketKey } from '../signing/code';
 import { Credentials } from './credentials';
-import { type Bundle, findKiosk, type Loaded, loadBundle, loadSite, parseSiteText } from './load';
+import { type Bundle, findKiosk, loadBundle, loadSite, parseSiteText, type Result } from './load';
 import { loadTicketKey, ticketKeyFiles } from './ticketKeys';
 import { Watched } from './watched';
 
@@ -17,11 +17,11 @@ export interface Files {
   readonly self: KioskSpec;
   readonly bundle: Bundle;
   /** Without a key the kiosk sells but can't print tickets. */
-  readonly ticketKey: Loaded<TicketKey>;
+  readonly ticketKey: Result<TicketKey>;
 }
 
 /** Reads the site file, and the certificate and keys beside it. */
-export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Loaded<Files>> {
+export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<Result<Files>> {
   const site = await loadSite(sitePath);
   if (!site.ok) return site;
   const self = findKiosk(site.value, sitePath, kiosk);
@@ -36,7 +36,7 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<L
   return { ok: true, value: { site: site.value, self: self.value, bundle: bundle.value, ticketKey } };
 }
 
-export interface SiteFilesPorts {
+export interface SiteFilesDeps {
   /** The kiosk's certificate was renewed. */
   readonly onRenewed: (bundle: Bundle) => void;
   /** The site file revokes more certificates. */
@@ -58,10 +58,10 @@ export class SiteFiles {
   constructor(
     private readonly sitePath: string,
     private files: Files,
-    private readonly ports: SiteFilesPorts,
+    private readonly deps: SiteFilesDeps,
   ) {
     const { self, site, bundle } = files;
-    this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: ports.log }, bundle);
+    this.credentials = new Credentials({ sitePath, kiosk: self.id, uid: site.uid, now: Date.now, log: deps.log }, bundle);
     this.siteChanges = new Watched([sitePath]);
     this.keyChanges = new Watched(ticketKeyFiles(path.dirname(sitePath), self.id));
   }
@@ -70,7 +70,7 @@ export class SiteFiles {
     return this.files.site;
   }
 
-  get ticketKey(): Loaded<TicketKey> {
+  get ticketKey(): Result<TicketKey> {
     return this.files.ticketKey;
   }
 
@@ -80,7 +80,7 @@ export class SiteFiles {
   }
 
   /** Reads changed files. Called regularly. */
-  async review(): Promise<void> {
+  async tick(): Promise<void> {
     // On a disk that hangs, each further call would take more of the threads that the journal needs.
     if (this.isReviewing) return;
     this.isReviewing = true;
@@ -91,7 +91,7 @@ export class SiteFiles {
 
   private async readChanges(): Promise<void> {
     const renewed = await this.credentials.renewed();
-    if (renewed !== null) this.ports.onRenewed(renewed);
+    if (renewed !== null) this.deps.onRenewed(renewed);
     if (await this.siteChanges.changed()) await this.readSite();
     if (await this.keyChanges.changed()) await this.refreshKeys();
   }
@@ -101,7 +101,7 @@ export class SiteFiles {
     this.refreshing ??= this.readSite().finally(() => {
       this.refreshing = null;
     });
-    await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.ports.log(error.message));
+    await withTimeout(this.refreshing, SITE_FILE_MS, 'reading the site file').catch((error: Error) => this.deps.log(error.message));
   }
 
   /** An unreadable, invalid or half-copied file is ignored. */
@@ -117,16 +117,16 @@ export class SiteFiles {
     this.files = { ...this.files, site };
     const revoked = (site.revoked ?? []).filter((serial) => !before.includes(serial));
     if (revoked.length > 0) {
-      this.ports.log(`the site file revokes ${revoked.join(', ')}: all links are renewed without it`);
-      this.ports.onRevoked();
+      this.deps.log(`the site file revokes ${revoked.join(', ')}: all links are renewed without it`);
+      this.deps.onRevoked();
     }
-    this.ports.onSite(site);
+    this.deps.onSite(site);
   }
 
   private async refreshKeys(): Promise<void> {
     const ticketKey = await loadTicketKey(path.dirname(this.sitePath), this.files.self.id, this.site.uid);
     if (!ticketKey.ok) return;
     this.files = { ...this.files, ticketKey };
-    this.ports.log(`the keys for tickets have changed; valid keys: ${ticketKey.value.publicKeys.length}`);
+    this.deps.log(`the keys for tickets have changed; valid keys: ${ticketKey.value.publicKeys.length}`);
   }
 }

@@ -2,11 +2,11 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
-import { type Said, said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { TicketKey } from '../signing/code';
 import { writeDurably } from '../storage/files';
 import { readIfThere, writeKey } from './files';
-import { bundleFolder, type Loaded, refused } from './load';
+import { bundleFolder, type Result, refused } from './load';
 import { filesAnew, ownCommand } from './remedies';
 
 /**
@@ -45,7 +45,7 @@ export async function makeTicketKey(siteFolder: string, authority: string, bundl
 }
 
 /** Makes a new signing key. Tickets signed with older ones stay valid. @returns the number of valid keys */
-export async function rotateTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Loaded<number>> {
+export async function rotateTicketKey(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
   const before = await loadTicketPublicKeys(siteFolder);
   if (!before.ok) return before;
   if (before.value.length >= PUBLIC_KEYS_MAX)
@@ -61,7 +61,7 @@ export async function rotateTicketKey(siteFolder: string, authority: string, bun
 }
 
 /** From now on only tickets signed with the newest key are valid. @returns the number of valid keys: one */
-export async function dropOldTicketKeys(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Loaded<number>> {
+export async function dropOldTicketKeys(siteFolder: string, authority: string, bundles: readonly string[]): Promise<Result<number>> {
   const key = await readIfThere(path.join(authority, TICKET_KEY_FILE));
   if (key === null) return refused(`there is no signing key in ${authority}; make one with ${ownCommand('site')} create of the same site`);
   const before = await loadTicketPublicKeys(siteFolder);
@@ -97,9 +97,9 @@ export async function copyTicketKey(authority: string, bundle: string): Promise<
 }
 
 /** Reads a kiosk's signing key and the valid public keys. Without a key it sells but does not print. */
-export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: string): Promise<Loaded<TicketKey>> {
+export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: string): Promise<Result<TicketKey>> {
   const file = path.join(bundleFolder(siteFolder, kiosk), TICKET_KEY_FILE);
-  const key = read(file, said('ticket_key_missing', file));
+  const key = read(file, localized('ticket_key_missing', file));
   if (!key.ok) return key;
   try {
     const privateKey = createPrivateKey(key.value);
@@ -112,11 +112,11 @@ export async function loadTicketKey(siteFolder: string, kiosk: KioskId, uid: str
   } catch {
     // Reported below.
   }
-  return refused(said('ticket_key_wrong', file));
+  return refused(localized('ticket_key_wrong', file));
 }
 
 /** Reads the public keys whose tickets are valid, newest first. */
-export async function loadTicketPublicKeys(siteFolder: string): Promise<Loaded<readonly KeyObject[]>> {
+export async function loadTicketPublicKeys(siteFolder: string): Promise<Result<readonly KeyObject[]>> {
   const file = ticketPublicFile(siteFolder);
   const text = read(
     file,
@@ -142,11 +142,11 @@ function publicKeysIn(text: string): readonly KeyObject[] | null {
   }
 }
 
-function read(file: string, missing: string | Said): Loaded<string> {
+function read(file: string, missing: string | LocalizedMessage): Result<string> {
   try {
     return { ok: true, value: readFileSync(file, 'utf8') };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    return refused(code === 'ENOENT' ? missing : said('ticket_key_unreadable', file, code ?? String(error)));
+    return refused(code === 'ENOENT' ? missing : localized('ticket_key_unreadable', file, code ?? String(error)));
   }
 }

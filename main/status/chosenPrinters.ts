@@ -2,7 +2,7 @@ import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
 import type { Message } from '../../shared/log/messages';
 
-export interface ChosenPrintersPorts {
+export interface ChosenPrintersDeps {
   readonly self: KioskId;
   /** The kiosks that are linked now. */
   readonly linked: () => readonly KioskId[];
@@ -15,7 +15,7 @@ export interface ChosenPrintersPorts {
 export class ChosenPrinters {
   private readonly known = new Map<KioskId, ChosenPrinter>();
 
-  constructor(private readonly ports: ChosenPrintersPorts) {}
+  constructor(private readonly deps: ChosenPrintersDeps) {}
 
   /** The printer of a linked kiosk; null if unknown. */
   of(kiosk: KioskId): ChosenPrinter | null {
@@ -24,13 +24,13 @@ export class ChosenPrinters {
 
   /** Sets this kiosk's own printer. */
   tell(printer: ChosenPrinter): void {
-    if (!this.take(this.ports.self, printer)) return;
-    for (const kiosk of this.ports.linked()) this.ports.send(kiosk, { t: 'printer', ...printer });
+    if (!this.take(this.deps.self, printer)) return;
+    for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'printer', ...printer });
   }
 
   connected(kiosk: KioskId): void {
-    const own = this.of(this.ports.self);
-    if (own !== null) this.ports.send(kiosk, { t: 'printer', ...own });
+    const own = this.of(this.deps.self);
+    if (own !== null) this.deps.send(kiosk, { t: 'printer', ...own });
   }
 
   disconnected(kiosk: KioskId): void {
@@ -48,7 +48,7 @@ export class ChosenPrinters {
     const before = this.of(kiosk);
     if (before?.label === printer.label && before.state === printer.state) return false;
     this.known.set(kiosk, printer);
-    this.ports.onChange();
+    this.deps.onChange();
     return true;
   }
 }

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { appendFile, chmod, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { FILE_MODE, FOLDER_MODE, makeFolder, sizeOf } from '../storage/files';
+import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 
 /** Beside the journal. It stays when the data are set aside. */
 export const LOG_FOLDER = 'logs';
@@ -41,7 +41,7 @@ export class LogFile {
     if (lines.length === 0) return;
     try {
       mkdirSync(this.folder, { recursive: true, mode: FOLDER_MODE });
-      appendFileSync(this.fileOf(CURRENT), `${lines.join('\n')}\n`, { mode: FILE_MODE });
+      appendFileSync(this.filePath(CURRENT), `${lines.join('\n')}\n`, { mode: FILE_MODE });
     } catch {
       // There is nobody left to tell.
     }
@@ -59,8 +59,8 @@ export class LogFile {
   }
 
   private async append(line: string): Promise<void> {
-    const file = this.fileOf(CURRENT);
-    const size = await sizeOf(file);
+    const file = this.filePath(CURRENT);
+    const size = await fileSize(file);
     if (size !== null && process.platform !== 'win32') await chmod(file, FILE_MODE);
     // If that fails, the file keeps growing, and the next line tries again.
     if (size !== null && size > LOG_BYTES) await this.rotate().catch(() => undefined);
@@ -69,13 +69,13 @@ export class LogFile {
 
   /** Renames kiosk.log to kiosk.1.log and so on, and deletes the oldest. */
   private async rotate(): Promise<void> {
-    await rm(this.fileOf(oldName(LOGS_KEPT)), { force: true });
+    await rm(this.filePath(oldName(LOGS_KEPT)), { force: true });
     for (let number = LOGS_KEPT - 1; number >= 1; number -= 1)
-      await rename(this.fileOf(oldName(number)), this.fileOf(oldName(number + 1))).catch(() => undefined);
-    await rename(this.fileOf(CURRENT), this.fileOf(oldName(1)));
+      await rename(this.filePath(oldName(number)), this.filePath(oldName(number + 1))).catch(() => undefined);
+    await rename(this.filePath(CURRENT), this.filePath(oldName(1)));
   }
 
-  private fileOf(name: string): string {
+  private filePath(name: string): string {
     return path.join(this.folder, name);
   }
 }

@@ -1,4 +1,4 @@
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 
 /** Upper bounds of the histogram buckets for a sale's time, in seconds. */
@@ -20,13 +20,13 @@ export class Meter {
   constructor(private readonly startedAt: number) {}
 
   /** A request was answered after `ms`. */
-  answered(answer: Answer, ms: number): void {
+  answered(response: Response, ms: number): void {
     // Operations and outcomes are few, so the maps stay small.
-    const outcomes = this.answers.get(answer.op) ?? new Map<string, number>();
-    this.answers.set(answer.op, outcomes);
-    const outcome = answer.ok ? 'ok' : answer.reason;
+    const outcomes = this.answers.get(response.op) ?? new Map<string, number>();
+    this.answers.set(response.op, outcomes);
+    const outcome = response.ok ? 'ok' : response.reason;
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
-    if (answer.op !== 'buy' || !answer.ok) return;
+    if (response.op !== 'buy' || !response.ok) return;
     const seconds = ms / MS;
     for (let index = BUCKETS_S.length - 1; index >= 0 && seconds <= BUCKETS_S[index]!; index -= 1) this.sale.buckets[index]! += 1;
     this.sale.sum += seconds;

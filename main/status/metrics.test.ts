@@ -1,7 +1,7 @@
 import http from 'node:http';
 import { afterEach, describe, expect, it } from 'vitest';
 import { freePorts } from '../../scripts/ports.mjs';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { Meter } from './meter';
 import { type Metrics, startMetrics } from './metrics';
@@ -48,8 +48,8 @@ function get(port: number, path: string, method = 'GET'): Promise<{ status: numb
 describe('metrics', () => {
   it("have Prometheus' text format: each family is described once, and labels are escaped", () => {
     const meter = new Meter(1_790_000_000_000);
-    meter.answered({ ok: true, op: 'buy' } as Answer, 4);
-    meter.answered({ ok: true, op: 'buy' } as Answer, 700);
+    meter.answered({ ok: true, op: 'buy' } as Response, 4);
+    meter.answered({ ok: true, op: 'buy' } as Response, 700);
     meter.answered({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
     const text = meter.text(VIEW, 1_000_000);
     const families = [...text.matchAll(/^# TYPE (\S+) (gauge|counter|histogram)$/gm)].map(([, name]) => name);

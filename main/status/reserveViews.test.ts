@@ -7,7 +7,7 @@ const alarms = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }
 
 it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
   const office = new Office();
-  office.sellAlone('a', '2 match');
+  office.sellOffline('a', '2 match');
   office.writeOff(0);
   office.give(buy('b', '1 match'));
   office.settle();
@@ -19,7 +19,7 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
 
 it('has one alarm for a sale of a lost event, until it is entered', () => {
   const office = new Office();
-  const sale = { ...office.sellAlone('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
+  const sale = { ...office.sellOffline('a', '1 match'), items: [{ event: 'cup', category: 'gone', price: 1_200, tickets: [4] }] };
   office.settle([sale, sale]);
   expect(alarms(office)).toEqual(['note_event_lost']);
   office.give({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });

@@ -1,8 +1,8 @@
 import type { SaleView } from '../../shared/api/service';
 import { isOver } from '../../shared/domain/eventTimes';
 import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
-import { type Said, said } from '../../shared/i18n/messages';
-import { saidOfNote } from '../../shared/i18n/reserveText';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { describeNote } from '../../shared/i18n/reserveText';
 import type { Identity } from '../paxos';
 import { numbersOfReserve, type Tickets } from '../tickets';
 
@@ -20,16 +20,16 @@ export function reserveViews(tickets: Tickets, running: readonly Identity[]): re
 }
 
 /** What somebody still has to do about reserves and their sales. */
-export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly Said[] {
+export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
-    ...tickets.reserves.alarms.filter(({ note, at }) => isOpen(tickets, note, at)).map(({ note }) => saidOfNote(note)),
-    ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => said('reserve_lost', id, kiosk)),
+    ...tickets.reserves.alarms.filter(({ note, at }) => isOpen(tickets, note, at)).map(({ note }) => describeNote(note)),
+    ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }
 
 /** Tells the operator how this kiosk gets a reserve again after it has lost this one. Returns null if none is lost. */
-export function lostReserveWarning(reserve: Reserve | null): Said | null {
-  return reserve === null ? null : said(reserve.state === 'open' ? 'own_reserve_lost' : 'own_reserve_held_back', reserve.id);
+export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | null {
+  return reserve === null ? null : localized(reserve.state === 'open' ? 'own_reserve_lost' : 'own_reserve_held_back', reserve.id);
 }
 
 function isOpen(tickets: Tickets, note: Note, at: number): boolean {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { LOCALITY } from '../../shared/testing/locality';
 import { Addresses } from '../mesh/addresses';
 import type { ReplicaView } from '../paxos';
-import { connectionOf, viewOf } from './view';
+import { buildView, classifyConnection } from './view';
 
 /** One of three kiosks that has heard nobody yet. */
 const ALONE = {
@@ -12,11 +12,11 @@ const ALONE = {
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
   starting: true,
-  saidRemovedFrom: null,
-} as unknown as Parameters<typeof connectionOf>[0];
+  reportedRemovedFrom: null,
+} as unknown as Parameters<typeof classifyConnection>[0];
 
 function connection(rest: Partial<Omit<typeof ALONE, 'replica'>>, replica: Partial<ReplicaView> = {}, reached = [1]) {
-  return connectionOf({ ...ALONE, ...rest, replica: { ...ALONE.replica, ...replica } }, reached);
+  return classifyConnection({ ...ALONE, ...rest, replica: { ...ALONE.replica, ...replica } }, reached);
 }
 
 describe('the connection on the screen', () => {
@@ -30,10 +30,10 @@ describe('the connection on the screen', () => {
   });
 
   it('shows at once what is certain', () => {
-    expect(connection({ problem: said('stopped') })).toBe('cut_off');
-    expect(connection({ saidRemovedFrom: 7 })).toBe('cut_off');
+    expect(connection({ problem: localized('stopped') })).toBe('cut_off');
+    expect(connection({ reportedRemovedFrom: 7 })).toBe('cut_off');
     expect(connection({}, { role: 'removed' }, [2, 3])).toBe('waiting');
-    expect(connection({}, { waiting: { kind: 'disagreement', said: said('founder_of_other_site', 2) } }, [1, 2])).toBe('waiting');
+    expect(connection({}, { waiting: { kind: 'disagreement', said: localized('founder_of_other_site', 2) } }, [1, 2])).toBe('waiting');
   });
 });
 
@@ -61,11 +61,11 @@ describe('the list of kiosks', () => {
     site: 'e2e',
     kiosks: [1, 2, 3, 4, 5].map((id) => ({ id, name: `Gate ${id}`, host: '10.0.0.1', port: 7400 + id, priority: 0 })),
   } as unknown as Sources['site'];
-  type Sources = Parameters<typeof viewOf>[0];
+  type Sources = Parameters<typeof buildView>[0];
 
   /** Kiosk 1 of three members. 2 leads, 3 is away, 4 is a learner, 5 was never seen. */
   function view(rest: Partial<Sources> = {}, replica: object = {}) {
-    return viewOf({
+    return buildView({
       replica: {
         role: 'follower',
         selling: true,
@@ -95,10 +95,10 @@ describe('the list of kiosks', () => {
       awayMs: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
       starting: false,
-      desk: {} as Sources['desk'],
-      saidRemovedFrom: null,
+      session: {} as Sources['session'],
+      reportedRemovedFrom: null,
       certificate: { expiresAt: 0, state: 'good' },
-      hindrance: null,
+      linkError: null,
       early: false,
       warnings: [],
       reserves: [],
@@ -125,7 +125,7 @@ describe('the list of kiosks', () => {
   it('says that this kiosk was removed, not that the site is not open yet', () => {
     const fresh = { role: 'learner', selling: false, members: [], majority: false, waiting: { kind: 'founding', awaited: [2] } };
     expect(view({}, fresh).why).toMatchObject({ kind: 'founding' });
-    expect(view({ saidRemovedFrom: 40 }, fresh).why).toEqual({ kind: 'removed', slot: 40 });
+    expect(view({ reportedRemovedFrom: 40 }, fresh).why).toEqual({ kind: 'removed', slot: 40 });
   });
 
   it('shows who lost its data, who is joining, and who was removed', () => {

@@ -3,7 +3,7 @@ import type { CertificateView, Connection, KioskOnScreen, KioskView, NotSelling 
 import type { SessionView } from '../../shared/api/session';
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
-import { englishOf, notSellingText, type Said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
 import type { Member } from '../../shared/log/values';
 import { APP_VERSION } from '../../shared/version';
 import type { Addresses } from '../mesh/addresses';
@@ -25,25 +25,25 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve'> {
   readonly printers: Pick<ChosenPrinters, 'of'>;
   /** Time since an unlinked kiosk was last heard; null for never. */
   readonly awayMs: (kiosk: KioskId) => number | null;
-  readonly problem: Said | null;
+  readonly problem: LocalizedMessage | null;
   /** The kiosk has just started and has not been able to sell yet. */
   readonly starting: boolean;
-  readonly desk: SessionView;
+  readonly session: SessionView;
   /** Others say that this kiosk was removed from the site. */
-  readonly saidRemovedFrom: number | null;
+  readonly reportedRemovedFrom: number | null;
   readonly certificate: CertificateView;
   /** Why this kiosk can't reach the others, if known. */
-  readonly hindrance: Said | null;
+  readonly linkError: LocalizedMessage | null;
   /** This machine's clock is known to be wrong. */
   readonly early: boolean;
-  readonly warnings: readonly Said[];
+  readonly warnings: readonly LocalizedMessage[];
 }
 
 /** Everything on the screen, without the version number. */
-export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
+export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
   const { replica, site, locality, self, events, problem } = sources;
   const reached = reachedMembers(replica, self.id);
-  const connection = connectionOf(sources, reached);
+  const connection = classifyConnection(sources, reached);
   const why = connection === 'selling' ? null : whyNot(sources, reached);
   return {
     kiosk: { id: self.id, name: self.name },
@@ -51,14 +51,14 @@ export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
     connection,
     reason: why === null ? null : notSellingText(why, self.id),
     why,
-    role: problem === null ? roleOf(sources) : 'faulty',
+    role: problem === null ? displayedRole(sources) : 'faulty',
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
     reached: reached.length,
     memberCount: replica.members.length,
     events,
-    kiosks: kiosksOf(sources),
-    desk: sources.desk,
+    kiosks: listKiosks(sources),
+    session: sources.session,
     applied: replica.applied,
     runtime: RUNTIME,
     appVersion: APP_VERSION,
@@ -72,15 +72,15 @@ export function viewOf(sources: ViewSources): Omit<KioskView, 'version'> {
     lostData: replica.lostData,
     generation: replica.generation,
     certificate: sources.certificate,
-    problem: problem === null ? null : englishOf(problem),
+    problem: problem === null ? null : toEnglish(problem),
     warnings: sources.warnings,
     reserves: sources.reserves,
     reserve: sources.reserve,
   };
 }
 
-function roleOf({ replica, saidRemovedFrom }: ViewSources): KioskView['role'] {
-  return saidRemovedFrom === null ? replica.role : 'removed';
+function displayedRole({ replica, reportedRemovedFrom }: ViewSources): KioskView['role'] {
+  return reportedRemovedFrom === null ? replica.role : 'removed';
 }
 
 function reachedMembers(replica: ReplicaView, self: number): readonly number[] {
@@ -90,31 +90,31 @@ function reachedMembers(replica: ReplicaView, self: number): readonly number[] {
 }
 
 /** @param reached the members reached, this kiosk included if it is one */
-export function connectionOf(
+export function classifyConnection(
   {
     replica,
     self,
     problem,
     starting,
-    saidRemovedFrom,
+    reportedRemovedFrom,
     early,
-  }: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'saidRemovedFrom' | 'early'>,
+  }: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
   reached: readonly number[],
 ): Connection {
   if (problem !== null) return 'cut_off';
   if (replica.selling && replica.role !== 'removed' && !early) return 'selling';
   // Say at once what is certain: founders that disagree, or a removed kiosk.
-  const sure = replica.role === 'removed' || saidRemovedFrom !== null || replica.waiting?.kind === 'disagreement';
+  const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.waiting?.kind === 'disagreement';
   if (starting && !sure) return 'starting';
   const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
   return others.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
 }
 
-function whyNot({ replica, problem, saidRemovedFrom, hindrance, early }: ViewSources, reached: readonly number[]): NotSelling {
+function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
   const isCutOff = early || (!replica.majority && replica.waiting?.kind !== 'disagreement');
-  if (hindrance !== null && isCutOff) return { kind: 'hindrance', said: hindrance };
-  const slot = saidRemovedFrom ?? replica.removedFrom;
+  if (linkError !== null && isCutOff) return { kind: 'hindrance', said: linkError };
+  const slot = reportedRemovedFrom ?? replica.removedFrom;
   // A new machine with the id of a removed kiosk would otherwise wait for a site that is already open.
   if (slot !== null && replica.waiting?.kind !== 'disagreement') return { kind: 'removed', slot };
   if (replica.waiting !== null) return replica.waiting;
@@ -122,7 +122,7 @@ function whyNot({ replica, problem, saidRemovedFrom, hindrance, early }: ViewSou
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function kiosksOf({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskOnScreen[] {
+function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskOnScreen[] {
   const furthest = Math.max(replica.chosen, ...replica.peers.map(({ chosen }) => chosen));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -133,7 +133,7 @@ function kiosksOf({ replica, addresses, printers, awayMs, self }: ViewSources): 
       id: kiosk,
       name,
       address: `${host}:${port}`,
-      standing: standingOf(replica, kiosk, isSelf, peer?.incarnation),
+      standing: membershipStatus(replica, kiosk, isSelf, peer?.incarnation),
       leader: replica.leader === kiosk,
       self: isSelf,
       linked: isSelf || peer !== undefined,
@@ -152,7 +152,12 @@ function inSteps(ms: number | null): number | null {
   return Math.floor(ms / step) * step;
 }
 
-function standingOf(replica: ReplicaView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskOnScreen['standing'] {
+function membershipStatus(
+  replica: ReplicaView,
+  kiosk: number,
+  isSelf: boolean,
+  incarnation: string | undefined,
+): KioskOnScreen['standing'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';

@@ -27,7 +27,7 @@ const at = (...names: string[]) => path.join(root, ...names);
 
 /** Starts and stops the kiosk of a machine, and returns its incarnation. */
 async function run(machine: string): Promise<string> {
-  const store = await Store.open({ folder: at(machine, 'data'), witnesses: at(machine, 'state'), kiosk: 1, uid: 'uid00000' });
+  const store = await Store.open({ folder: at(machine, 'data'), marksFolder: at(machine, 'state'), kiosk: 1, uid: 'uid00000' });
   await store.append([{ t: 'chosen', slot: 1 }]);
   await store.close();
   return store.incarnation;

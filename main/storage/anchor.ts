@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { madeAt, sizeOf, writeDurably } from './files';
+import { fileSize, madeAt, writeDurably } from './files';
 
 /**
  * An anchor tells a file from its copies. It is an empty file beside that file, and is never written again, so its inode number and its
@@ -17,7 +17,7 @@ export interface Origin {
 /** Creates the anchor of a file if it is missing, and returns the text that the file has to record. @throws the system's error */
 export async function ensureAnchor(file: string): Promise<string> {
   const anchor = anchorFile(file);
-  if ((await sizeOf(anchor)) === null) await writeDurably(anchor, '');
+  if ((await fileSize(anchor)) === null) await writeDurably(anchor, '');
   return identify(anchor);
 }
 
@@ -28,7 +28,7 @@ export async function checkOrigin(file: string, recorded: Origin): Promise<'orig
     return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
   }
   const anchor = anchorFile(file);
-  return (await sizeOf(anchor)) !== null && recorded.anchor === (await identify(anchor)) ? 'original' : 'copy';
+  return (await fileSize(anchor)) !== null && recorded.anchor === (await identify(anchor)) ? 'original' : 'copy';
 }
 
 function anchorFile(file: string): string {

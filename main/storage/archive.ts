@@ -1,12 +1,12 @@
 import { type FileHandle, mkdir, open, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
-import { asciiJson, lineBytes, linesOf, scan, writeLine } from './line';
+import { asciiJson, encodeLines, lineBytes, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
 export const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
@@ -61,7 +61,7 @@ class OpenFile {
   }
 
   private add(entry: AppliedEntry): void {
-    const payload = payloadOf(entry);
+    const payload = encodeEntry(entry);
     const end = this.length + lineBytes(payload);
     if (end > this.bytes.length) this.bytes = Buffer.concat([this.bytes], Math.max(end, 2 * this.bytes.length));
     this.starts.push(this.length);
@@ -70,10 +70,10 @@ class OpenFile {
 
   /** Entries of slots [from, to]: as many from one end as fit into `bytes`, but at least one. */
   read(from: Slot, to: Slot, bytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
-    const startOf = (slot: Slot) => this.starts[slot - this.first] ?? this.length;
-    if (end === 'first') while (to > from && startOf(to + 1) - startOf(from) > bytes) to -= 1;
-    else while (from < to && startOf(to + 1) - startOf(from) > bytes) from += 1;
-    return entriesOf(this.bytes.subarray(startOf(from), startOf(to + 1)), from);
+    const offsetAt = (slot: Slot) => this.starts[slot - this.first] ?? this.length;
+    if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > bytes) to -= 1;
+    else while (from < to && offsetAt(to + 1) - offsetAt(from) > bytes) from += 1;
+    return decodeEntries(this.bytes.subarray(offsetAt(from), offsetAt(to + 1)), from);
   }
 }
 
@@ -199,7 +199,7 @@ export class Archive {
     const again = entries.find(({ slot }) => slot === this.foundTo);
     if (again !== undefined) {
       const [known] = await this.read(again.slot, 1);
-      if (known !== undefined && known.hash !== again.hash) throw new StorageError('damaged', said('history_contradicts', again.slot));
+      if (known !== undefined && known.hash !== again.hash) throw new StorageError('damaged', localized('history_contradicts', again.slot));
     }
     let rest = entries.filter(({ slot }) => slot > this.last);
     while (rest.length > 0) {
@@ -212,7 +212,7 @@ export class Archive {
   }
 
   private async writeSealed(file: Sealed, entries: readonly AppliedEntry[]): Promise<void> {
-    await writeDurably(path.join(this.folder, sealedName(file)), linesOf(entries.map(payloadOf)));
+    await writeDurably(path.join(this.folder, sealedName(file)), encodeLines(entries.map(encodeEntry)));
   }
 
   private async begin(first: Slot): Promise<OpenFile> {
@@ -238,7 +238,7 @@ export class Archive {
   private async sealLeft(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
-    const entries = entriesOf(await readWhole(file), first);
+    const entries = decodeEntries(await readWhole(file), first);
     if (entries.length > 0) await this.insert(entries);
     await rm(file, { force: true });
   }
@@ -260,12 +260,12 @@ export class Archive {
   }
 }
 
-function payloadOf({ slot, ballot, value, results, hash }: AppliedEntry): string {
+function encodeEntry({ slot, ballot, value, results, hash }: AppliedEntry): string {
   return asciiJson(JSON.stringify({ slot, ballot, value, results, hash }));
 }
 
 /** The complete lines at the beginning of a file, as long as their slots are consecutive from `first` on. */
-function entriesOf(bytes: Buffer, first: Slot): AppliedEntry[] {
+function decodeEntries(bytes: Buffer, first: Slot): AppliedEntry[] {
   const entries: AppliedEntry[] = [];
   for (const payload of scan(bytes).payloads) {
     const entry = JSON.parse(payload) as AppliedEntry;
@@ -278,7 +278,7 @@ function entriesOf(bytes: Buffer, first: Slot): AppliedEntry[] {
 /** Returns no entries if the file is gone or unreadable. */
 async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
   try {
-    return entriesOf(await readWhole(file), first);
+    return decodeEntries(await readWhole(file), first);
   } catch (error) {
     if (!LOST.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
     return [];

@@ -2,8 +2,8 @@ import { readdir, readFile, rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import type { z } from 'zod';
 import { DataFile, type Document } from './dataFile';
-import { FOLDER_MODE, makeFolder, sizeOf, syncFile, syncFolder, watchWrite, writeDurably } from './files';
-import { intactPayload, linesOf, scan } from './line';
+import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, watchWrite, writeDurably } from './files';
+import { encodeLines, intactPayload, scan } from './line';
 
 /** A file is loaded again, which compacts it, when it has grown to twice its size plus this much. */
 const SLACK_BYTES = 64 * 1024;
@@ -33,7 +33,7 @@ export class Collection<T> {
   async load(): Promise<T[]> {
     const { file, log } = this.options;
     try {
-      if ((await sizeOf(file)) === null && (await this.findOldFiles()).length === 0) return [];
+      if ((await fileSize(file)) === null && (await this.findOldFiles()).length === 0) return [];
       const documents = await this.use((data) => data.find()).catch((error: Error) => this.readWithoutWriting(error));
       return documents.flatMap(({ _id, value }) => this.parse(`${_id} in ${file}`, value) ?? []);
     } catch (error) {
@@ -63,7 +63,7 @@ export class Collection<T> {
 
   private async attempt<R>(action: (data: DataFile) => Promise<R>): Promise<R> {
     const { file } = this.options;
-    const size = await sizeOf(file);
+    const size = await fileSize(file);
     const data = this.data?.bytes === size && size < this.compactAt ? this.data : await this.open();
     const { bytes } = data;
     try {
@@ -87,7 +87,7 @@ export class Collection<T> {
     const folder = path.dirname(file);
     this.data = null;
     await makeFolder(folder, FOLDER_MODE);
-    if ((await sizeOf(file)) !== null) await this.repair(await readFile(file));
+    if ((await fileSize(file)) !== null) await this.repair(await readFile(file));
     const data = await DataFile.open(file);
     for (const name of await this.findOldFiles()) {
       const old = path.join(folder, name);
@@ -121,7 +121,7 @@ export class Collection<T> {
       await writeDurably(`${file}.damaged`, bytes);
       log(`${file} is damaged, so some changes are lost; it was copied to ${file}.damaged`);
     }
-    await writeDurably(file, linesOf(this.findUsableLines(bytes)));
+    await writeDurably(file, encodeLines(this.findUsableLines(bytes)));
   }
 
   /** Returns the payloads of the intact lines, without those that are unsafe because a later line is lost. */

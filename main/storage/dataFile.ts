@@ -1,10 +1,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { type FileHandle, open, readFile, rm, stat } from 'node:fs/promises';
 import Datastore from 'nedb-promises';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, retryWhileBusy, sizeOf, syncFile, writeDurably } from './files';
+import { FILE_MODE, FOLDER_MODE, fileSize, retryWhileBusy, syncFile, writeDurably } from './files';
 import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';
 
 /** Plain JSON. NeDB drops a document whose `_id` is 0 or empty. */
@@ -92,7 +92,7 @@ export class DataFile {
     this.handle = null;
     // NeDB would take an unfinished rewrite for the data if it could not find the file.
     await rm(`${file}~`, { force: true });
-    const before = (await sizeOf(file)) === null ? null : await readFile(file);
+    const before = (await fileSize(file)) === null ? null : await readFile(file);
     // NeDB syncs the file too, but loses the code of an error.
     if (before !== null) await syncFile(file);
     [this.bytes, this.lines, this.groupEnd] = [0, 0, 0];
@@ -169,7 +169,7 @@ function decode(line: string): string {
  */
 export async function openLog(file: string, count: number): Promise<DataFile> {
   const data = await DataFile.open(file).catch((error) => Promise.reject(ioError('load', file, error)));
-  if (data.lines !== count) throw new StorageError('damaged', said('journal_miscounted', file, count, data.lines));
+  if (data.lines !== count) throw new StorageError('damaged', localized('journal_miscounted', file, count, data.lines));
   return data;
 }
 

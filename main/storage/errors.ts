@@ -1,28 +1,28 @@
-import { type FileWork, type Said, said, Told } from '../../shared/i18n/messages';
+import { AppError, type FileWork, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 
 /** Why a data folder can't be used (any longer). */
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
 
 /** A storage fault, in one sentence that a clerk can read out on the phone, with one remedy. */
-export class StorageError extends Told {
+export class StorageError extends AppError {
   override readonly name = 'StorageError';
 
   constructor(
     readonly fault: StorageFault,
-    what: string | Said,
+    what: string | LocalizedMessage,
   ) {
-    super(typeof what === 'string' ? said('unexpected', what) : what);
+    super(typeof what === 'string' ? localized('unexpected', what) : what);
   }
 }
 
 /** The file is intact, and this program does not understand it: a newer one wrote it. Its votes count, so it must not be set aside. */
 export function newer(file: string): StorageError {
-  return new StorageError('newer', said('data_newer', file));
+  return new StorageError('newer', localized('data_newer', file));
 }
 
 /** Turns a system error into a fault that names the error code, the file and a remedy. */
 export function ioError(work: FileWork, file: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error;
   const { code, message } = error as NodeJS.ErrnoException;
-  return new StorageError('io', said('file_failed', work, file, code ?? message));
+  return new StorageError('io', localized('file_failed', work, file, code ?? message));
 }

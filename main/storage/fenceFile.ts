@@ -1,15 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { ENGLISH, type SaidCode, said } from '../../shared/i18n/messages';
+import { ENGLISH, localized, type MessageCode } from '../../shared/i18n/messages';
 import { ioError } from './errors';
-import { sizeOf, writeDurably } from './files';
+import { fileSize, writeDurably } from './files';
 
 const FILE = 'fences.json';
 
 const fenceSchema = z.object({
   /** What the kiosk tells its clerk. A removal has `removedFrom`, the slot from which it is in force, instead. */
-  reason: z.object({ code: z.enum(Object.keys(ENGLISH) as SaidCode[]), values: z.array(z.unknown()).readonly() }).optional(),
+  reason: z.object({ code: z.enum(Object.keys(ENGLISH) as MessageCode[]), values: z.array(z.unknown()).readonly() }).optional(),
   removedFrom: z.int().optional(),
   /** The site's last chosen slot when the fence was lifted. */
   liftedAt: z.int().optional(),
@@ -24,12 +24,12 @@ export type FencesByKind = z.infer<typeof fileSchema>;
 /** Reads the fences in a data folder. A damaged file counts as a fence. @throws the system's error if the file can't be read */
 export async function readFences(folder: string): Promise<FencesByKind> {
   const file = path.join(folder, FILE);
-  if ((await sizeOf(file)) === null) return {};
+  if ((await fileSize(file)) === null) return {};
   const text = await readFile(file, 'utf8');
   try {
     return fileSchema.parse(JSON.parse(text));
   } catch {
-    return { unreadable: { reason: said('fences_unreadable', file) } };
+    return { unreadable: { reason: localized('fences_unreadable', file) } };
   }
 }
 

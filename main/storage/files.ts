@@ -15,7 +15,7 @@ const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
  * Size of a file in bytes; null only if it does not exist. Any other error is thrown: NeDB would create an empty journal in place
  * of one that it can't read.
  */
-export async function sizeOf(file: string): Promise<number | null> {
+export async function fileSize(file: string): Promise<number | null> {
   try {
     return (await stat(file)).size;
   } catch (error) {

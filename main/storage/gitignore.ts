@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { sizeOf, UNFINISHED, writeDurably } from './files';
+import { fileSize, UNFINISHED, writeDurably } from './files';
 
 /** Keeps keys and sales out of `git add .`. Call these functions before the secret is written. All throw the system's errors. */
 
@@ -12,7 +12,7 @@ export const GITIGNORE = '.gitignore';
  */
 export async function ignoreInGit(folder: string, patterns: readonly string[]): Promise<void> {
   const file = path.join(folder, GITIGNORE);
-  const isNew = (await sizeOf(file)) === null;
+  const isNew = (await fileSize(file)) === null;
   const before = isNew ? Buffer.from(`/${GITIGNORE}\n`) : await readFile(file);
   const rules = String(before).split(/\r?\n/);
   const missing = patterns.map((pattern) => `/${pattern}`).filter((rule) => !rules.includes(rule));
@@ -38,6 +38,6 @@ export async function ignoreFileInGit(file: string): Promise<void> {
 }
 
 async function isInRepository(folder: string): Promise<boolean> {
-  if ((await sizeOf(path.join(folder, '.git'))) !== null) return true;
+  if ((await fileSize(path.join(folder, '.git'))) !== null) return true;
   return folder !== path.dirname(folder) && isInRepository(path.dirname(folder));
 }

@@ -12,7 +12,7 @@ let options: StoreOptions;
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-history-'));
-  options = { folder: path.join(root, 'kiosk-1'), witnesses: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
+  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
@@ -307,9 +307,9 @@ describe('the archive', () => {
     const store = await reopen();
     const folder = path.join(options.folder, 'archive');
     await rm(folder, { recursive: true });
-    const sentence = `could not write the history in ${folder} (ENOENT); check the disk, then restart this kiosk`;
-    await expect(store.archive.append(entries(3, 4))).rejects.toThrow(sentence);
-    await expect(store.archive.insert(entries(1, 2))).rejects.toThrow(sentence);
+    const message = `could not write the history in ${folder} (ENOENT); check the disk, then restart this kiosk`;
+    await expect(store.archive.append(entries(3, 4))).rejects.toThrow(message);
+    await expect(store.archive.insert(entries(1, 2))).rejects.toThrow(message);
     await store.close();
   });
 

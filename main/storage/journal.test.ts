@@ -23,7 +23,7 @@ afterEach(async () => {
 it('a kiosk does not start if the journal that it read can not be synced', async () => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-journal-'));
   folders.push(folder, `${folder}-witnesses`);
-  const options = { folder, witnesses: `${folder}-witnesses`, kiosk: 1, uid: 'abcdefgh' };
+  const options = { folder, marksFolder: `${folder}-witnesses`, kiosk: 1, uid: 'abcdefgh' };
   await (await Store.open(options)).close();
   disk.fails = true;
   await expect(Store.open(options)).rejects.toThrow(/EIO|i\/o error|disk/i);

@@ -169,7 +169,7 @@ export class JournalReader {
     this.records.push(parsed.data);
     this.summary.add(parsed.data);
     const segment = this.segments.at(-1)!;
-    segment.highest = Math.max(segment.highest, slotOf(parsed.data));
+    segment.highest = Math.max(segment.highest, recordSlot(parsed.data));
   }
 
   private damaged(file: string, what: string): StorageError {
@@ -178,7 +178,7 @@ export class JournalReader {
 }
 
 /** The slot of the record's entry; 0 for none. */
-export function slotOf(record: JournalRecord): Slot {
+export function recordSlot(record: JournalRecord): Slot {
   return record.t === 'accept' || record.t === 'learn' ? record.slot : 0;
 }
 

@@ -19,7 +19,7 @@ let whole: Buffer;
 const folder = () => path.join(root, 'data');
 const ledger = () => path.join(folder(), 'ledger.db');
 const counter = () => path.join(root, 'state', `ledger-${incarnation}`);
-const open = () => Store.open({ folder: folder(), witnesses: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+const open = () => Store.open({ folder: folder(), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
 
 const copy = () => rename(folder(), `${folder()}.old`).then(() => cp(`${folder()}.old`, folder(), { recursive: true }));
 
@@ -66,14 +66,14 @@ describe('the ledger', () => {
   });
 
   type Change = () => Promise<unknown>;
-  const witness = () => path.join(root, 'state', incarnation);
+  const highWaterMark = () => path.join(root, 'state', incarnation);
   const unchanged = async () => {};
-  const witnesses: Record<string, Change> = {
+  const marksFolder: Record<string, Change> = {
     current: unchanged,
-    missing: () => rm(witness()),
-    damaged: () => writeFile(witness(), '\0\0'),
-    copied: () => rm(`${witness()}.anchor`),
-    ahead: async () => writeFile(witness(), (await readFile(witness(), 'utf8')).replace(/^\d+/, '9')),
+    missing: () => rm(highWaterMark()),
+    damaged: () => writeFile(highWaterMark(), '\0\0'),
+    copied: () => rm(`${highWaterMark()}.anchor`),
+    ahead: async () => writeFile(highWaterMark(), (await readFile(highWaterMark(), 'utf8')).replace(/^\d+/, '9')),
   };
   const counters: Record<string, Change> = {
     current: unchanged,
@@ -91,11 +91,11 @@ describe('the ledger', () => {
 
   for (const [folderIs, changeFolder] of Object.entries(folders))
     for (const [counterIs, changeCounter] of Object.entries(counters))
-      for (const [witnessIs, changeWitness] of Object.entries(witnesses)) {
-        const name = `${folderIs} folder, ${counterIs} counter, ${witnessIs} witness`;
+      for (const [markIs, changeMark] of Object.entries(marksFolder)) {
+        const name = `${folderIs} folder, ${counterIs} counter, ${markIs} witness`;
         const loses = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
         it(`${name}: loses ${loses}`, async () => {
-          await Promise.all([changeFolder(), changeCounter(), changeWitness()]);
+          await Promise.all([changeFolder(), changeCounter(), changeMark()]);
           const expected = {
             isSame: loses !== 'vote',
             ledger: { nothing: RECORDS, reserve: [...RECORDS, { t: 'lost' }], vote: [] }[loses],

@@ -3,8 +3,8 @@ import path from 'node:path';
 import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
-import { cutAside, FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
-import { filesOf } from './highWaterMark';
+import { cutAside, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
+import { markFiles } from './highWaterMark';
 import { scan } from './line';
 
 export const LEDGER = 'ledger.db';
@@ -42,9 +42,9 @@ export class LedgerFile {
   private data: DataFile | null = null;
   private appending: Promise<void> = Promise.resolve();
 
-  constructor({ folder, witnesses }: { readonly folder: string; readonly witnesses: string }, incarnation: string) {
+  constructor({ folder, marksFolder }: { readonly folder: string; readonly marksFolder: string }, incarnation: string) {
     this.file = path.join(folder, LEDGER);
-    this.places = filesOf(witnesses, folder, `ledger-${incarnation}`);
+    this.places = markFiles(marksFolder, folder, `ledger-${incarnation}`);
   }
 
   /**
@@ -54,7 +54,7 @@ export class LedgerFile {
    */
   async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
     const { file } = this;
-    const read = (await sizeOf(file)) === null ? null : await readLedger(file);
+    const read = (await fileSize(file)) === null ? null : await readLedger(file);
     const scanned = read?.records ?? [];
     const counted = await this.readCounter(scanned.length > 0);
     const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scanned, counted, ...folder });

@@ -36,12 +36,12 @@ export function asciiJson(json: string): string {
 
 /** The line of a payload (without its newline). @param remaining bytes from here to the end of the append group */
 export function encodeLine(payload: string, remaining: number): string {
-  return headerOf(payload, remaining) + payload;
+  return encodeHeader(payload, remaining) + payload;
 }
 
 /** Writes the line of a payload, newline included, and returns where it ends. @param remaining bytes from here to the end of the append group */
 export function writeLine(bytes: Buffer, at: number, payload: string, remaining: number): number {
-  bytes.write(headerOf(payload, remaining), at, 'latin1');
+  bytes.write(encodeHeader(payload, remaining), at, 'latin1');
   bytes.write(payload, at + HEADER_BYTES, 'latin1');
   const end = at + lineBytes(payload);
   bytes[end - 1] = NEWLINE;
@@ -49,14 +49,14 @@ export function writeLine(bytes: Buffer, at: number, payload: string, remaining:
 }
 
 /** The lines of several payloads, each an append group of its own. */
-export function linesOf(payloads: readonly string[]): Buffer {
+export function encodeLines(payloads: readonly string[]): Buffer {
   const lines = Buffer.allocUnsafe(payloads.reduce((sum, payload) => sum + lineBytes(payload), 0));
   let at = 0;
   for (const payload of payloads) at = writeLine(lines, at, payload, lineBytes(payload));
   return lines;
 }
 
-function headerOf(payload: string, remaining: number): string {
+function encodeHeader(payload: string, remaining: number): string {
   const fields = hex(payload.length) + hex(remaining) + hex(crc32(payload));
   return `${fields}${hex(crc32(fields))} `;
 }

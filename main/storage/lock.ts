@@ -30,7 +30,7 @@ export async function lockFolder(folder: string): Promise<Lock> {
 async function listen(key: string, what: string): Promise<net.Server> {
   const inUse = () =>
     new StorageError('locked', `another process already uses ${what}; end it first, or give this kiosk a folder of its own`);
-  const address = addressOf(`quorum-kiosk-${createHash('sha256').update(key).digest('hex').slice(0, 32)}`);
+  const address = lockAddress(`quorum-kiosk-${createHash('sha256').update(key).digest('hex').slice(0, 32)}`);
   if (address.startsWith('/')) {
     if (await answers(address)) throw inUse();
     await rm(address, { force: true });
@@ -46,7 +46,7 @@ async function listen(key: string, what: string): Promise<net.Server> {
 }
 
 /** Returns the address at which the holder of a lock listens on this system. */
-export function addressOf(name: string): string {
+export function lockAddress(name: string): string {
   if (process.platform === 'linux') return `\0${name}`;
   return process.platform === 'win32' ? `\\\\.\\pipe\\${name}` : path.join('/tmp', name);
 }

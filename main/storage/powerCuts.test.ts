@@ -17,7 +17,7 @@ const SEEDS = Number(process.env.QK_SEEDS ?? 200);
 const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** How often each kiosk is started, used, and ended somehow. */
 const LIVES = 12;
-const OPTIONS = { folder: `${MOUNT}/kiosk-1`, witnesses: `${MOUNT}/witnesses`, kiosk: 1, uid: 'uid00000' };
+const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/witnesses`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
 /** One entry so large that it fills a file of the history. */
 const LARGE = { slot: 50, hash: HASH.padEnd(2 ** 20) };

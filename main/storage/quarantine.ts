@@ -1,13 +1,13 @@
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
-import { FOLDER_MODE, sizeOf, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, fileSize, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
 /** A file that says why the data beside it must not be used again. */
 export const RETIRED = 'journal.retired';
-export const ASIDE = 'aside';
+export const QUARANTINE_FOLDER = 'aside';
 /** Not data of the site: data set aside earlier, the address for local clients, log files. */
-const STAYS = new Set([ASIDE, GITIGNORE, 'endpoint', 'logs']);
+const STAYS = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
 /** Durably marks the data in the folder as not to be used again. */
 export async function retire(folder: string, reason: string): Promise<void> {
@@ -18,7 +18,7 @@ export async function retire(folder: string, reason: string): Promise<void> {
 /** Why the data in the folder must not be used again, or null. */
 export async function retirement(folder: string): Promise<string | null> {
   const file = path.join(folder, RETIRED);
-  if ((await sizeOf(file)) === null) return null;
+  if ((await fileSize(file)) === null) return null;
   try {
     return String((JSON.parse(await readFile(file, 'utf8')) as { reason?: unknown }).reason);
   } catch (error) {
@@ -31,13 +31,13 @@ export async function retirement(folder: string): Promise<string | null> {
  * Moves all data but the mark into a subfolder, for inspection, and returns its path. A crash meanwhile is harmless: the mark stays
  * until there is a new journal.
  */
-export async function setAside(folder: string): Promise<string> {
+export async function quarantine(folder: string): Promise<string> {
   const names = (await readdir(folder)).filter((name) => name !== RETIRED && !STAYS.has(name) && !name.endsWith('.sock'));
-  const base = path.join(folder, ASIDE);
+  const base = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(base, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(base)).length + 1;
   let aside = path.join(base, String(number));
-  while ((await sizeOf(aside)) !== null) {
+  while ((await fileSize(aside)) !== null) {
     number += 1;
     aside = path.join(base, String(number));
   }

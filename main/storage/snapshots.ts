@@ -2,11 +2,11 @@ import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, SNAPSHOT_PART_KINDS, type Snapshot, type SnapshotPart } from '../../shared/log/snapshot';
 import { newer, StorageError } from './errors';
 import { FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
-import { linesOf, scan } from './line';
+import { encodeLines, scan } from './line';
 
 const FOLDER = 'snapshot';
 const MANIFEST_NAME = /^manifest-\d{12}\.db$/;
@@ -65,7 +65,7 @@ export class SnapshotFolder {
       parts.push(known ?? (await this.writePart(snapshot.slot, index, part)));
     }
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
-    await writeDurably(this.manifestFile(snapshot.slot), linesOf([JSON.stringify({ _id: 1, m: manifest })]));
+    await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, m: manifest })]));
     for (const [index, part] of snapshot.parts.entries()) this.files.set(part.bytes, parts[index]!);
     await this.tidy(manifest);
   }
@@ -126,5 +126,5 @@ export class SnapshotFolder {
 }
 
 function damaged(file: string): StorageError {
-  return new StorageError('damaged', said('snapshot_damaged', file));
+  return new StorageError('damaged', localized('snapshot_damaged', file));
 }

@@ -8,7 +8,7 @@ import type { JournalRecord } from '../../shared/log/journal';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { StorageError, Store, type StoreOptions } from './index';
 import { scan } from './line';
-import { addressOf } from './lock';
+import { lockAddress } from './lock';
 import { spyOnSync } from './testing/sync';
 
 let root: string;
@@ -16,7 +16,7 @@ let options: StoreOptions;
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
-  options = { folder: path.join(root, 'kiosk-1'), witnesses: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
+  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
@@ -50,7 +50,7 @@ async function fill(groups: readonly (readonly JournalRecord[])[]): Promise<Jour
 
 /** Simulates a power cut before the last group was synced. */
 async function cutPower(): Promise<void> {
-  await rm(options.witnesses, { recursive: true });
+  await rm(options.marksFolder, { recursive: true });
 }
 
 async function reopened(): Promise<{ records: readonly JournalRecord[]; notes: readonly string[]; incarnation: string }> {
@@ -380,7 +380,7 @@ describe('a data folder', () => {
     const machine = path.join(root, 'other machine');
     const copy = path.join(machine, 'kiosk-1');
     await cp(options.folder, copy, { recursive: true });
-    options = { ...options, folder: copy, witnesses: path.join(machine, 'state') };
+    options = { ...options, folder: copy, marksFolder: path.join(machine, 'state') };
     await expectRejoin(before, /is a copy, for example from a backup/);
   });
 
@@ -388,8 +388,8 @@ describe('a data folder', () => {
     ['file by file', 'witnesses', () => true],
     ['file by file, by a user without a home folder', '/proc/none', () => true],
     ['without its marker', 'witnesses', (name: string) => name.endsWith('.db')],
-  ])('that was restored from an old copy, %s, is recognized', async (_, witnesses, isTaken) => {
-    options = { ...options, witnesses: path.resolve(root, witnesses) };
+  ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isTaken) => {
+    options = { ...options, marksFolder: path.resolve(root, marksFolder) };
     await fill([[accept(1)]]);
     const before = await incarnationOf();
     const copy = path.join(root, 'copy');
@@ -421,7 +421,7 @@ describe('a data folder', () => {
     const before = await incarnationOf();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
-    await rm(options.witnesses, { recursive: true });
+    await rm(options.marksFolder, { recursive: true });
     for (const name of await readdir(options.folder)) await rm(path.join(options.folder, name), { recursive: true });
     await cp(copy, options.folder, { recursive: true, preserveTimestamps: true });
     await expectRejoin(before, /is a copy/);
@@ -512,7 +512,7 @@ describe('a data folder', () => {
       .slice(0, 32)}`;
     const holder = spawn(process.execPath, [
       '-e',
-      `require('net').createServer().listen(${JSON.stringify(addressOf(name))}, () => console.log('held')); setInterval(() => {}, 1e6)`,
+      `require('net').createServer().listen(${JSON.stringify(lockAddress(name))}, () => console.log('held')); setInterval(() => {}, 1e6)`,
     ]);
     await once(holder.stdout, 'data');
     await expect(Store.open(options)).rejects.toThrow(/another process already uses/);

@@ -7,29 +7,29 @@ import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
 import type { JournalRecord, PersistedState } from '../../shared/log/journal';
 import type { Snapshot } from '../../shared/log/snapshot';
-import { commandsOf } from '../../shared/log/values';
+import { commandsIn } from '../../shared/log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { ioError, StorageError } from './errors';
-import { FOLDER_MODE, makeFolder, sizeOf, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
-import { hadSales, noteSales, Witness, type Witnessed } from './highWaterMark';
+import { HighWaterMark, hadSales, type MarkReading, noteSales } from './highWaterMark';
 import {
   type Head,
   JOURNAL_VERSION,
   type JournalOwner,
   JournalReader,
+  recordSlot,
   refuseForeign,
   SEGMENT_NAME,
   type SegmentInfo,
   Summary,
   segmentFile,
-  slotOf,
 } from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder } from './lock';
-import { RETIRED, retire, retirement, setAside } from './quarantine';
+import { quarantine, RETIRED, retire, retirement } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
@@ -49,7 +49,7 @@ export interface StoreOptions extends JournalOwner {
   /** The operator's wish: set the data aside and begin a new incarnation, which founds no site. */
   readonly rejoin?: boolean;
   /** Folder for witness files. It must not be backed up and restored together with the data folder. */
-  readonly witnesses: string;
+  readonly marksFolder: string;
 }
 
 interface Opened {
@@ -63,7 +63,7 @@ interface Opened {
   readonly snapshots: SnapshotFolder;
   readonly snapshot: Snapshot | null;
   readonly archive: Archive;
-  readonly witness: Witness;
+  readonly highWaterMark: HighWaterMark;
   readonly ledgerFile: LedgerFile;
   readonly ledger: readonly LedgerRecord[];
   /** Highest promise in the deleted segments. */
@@ -83,7 +83,7 @@ export class Store {
   private readonly snapshots: SnapshotFolder;
   private readonly segments: SegmentInfo[];
   private readonly summary: Summary;
-  private readonly witness: Witness;
+  private readonly highWaterMark: HighWaterMark;
   private readonly ledgerFile: LedgerFile;
   private segment: DataFile;
   private lastId: number;
@@ -105,7 +105,7 @@ export class Store {
     this.persisted = { snapshot: opened.snapshot, promised: opened.promisedBefore, records: opened.records, ledger: opened.ledger };
     this.ledgerFile = opened.ledgerFile;
     this.summary = opened.summary;
-    this.witness = opened.witness;
+    this.highWaterMark = opened.highWaterMark;
     this.segment = opened.segment;
     this.segments = opened.segments;
     this.lastId = opened.lastId;
@@ -135,10 +135,10 @@ export class Store {
       if (this.segment.lines >= SEGMENT_RECORDS || this.segment.bytes >= SEGMENT_BYTES) await this.rotate();
       await appendToLog(this.segment, this.documents(records));
       this.wrote(records);
-      this.witness.note(this.lastId);
+      this.highWaterMark.note(this.lastId);
       if (!this.hasSales && records.some(handsOutNumbers)) {
         this.hasSales = true;
-        await noteSales(this.options.witnesses, this.options.folder, this.options.uid);
+        await noteSales(this.options.marksFolder, this.options.folder, this.options.uid);
       }
     } catch (error) {
       this.failed = ioError('journal', this.options.folder, error);
@@ -181,7 +181,7 @@ export class Store {
       const needed = this.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
       const first = needed ?? this.segments.at(-1)!.number + 1;
       await this.rotate(first, records);
-      this.witness.note(this.lastId);
+      this.highWaterMark.note(this.lastId);
       while (this.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.segments.shift()!.number));
       await syncFolder(this.options.folder);
     } catch (error) {
@@ -194,7 +194,7 @@ export class Store {
     await this.archive.close();
     await this.segment.close();
     await this.ledgerFile.close();
-    await this.witness.close();
+    await this.highWaterMark.close();
     await this.lock.release();
   }
 
@@ -209,7 +209,7 @@ export class Store {
     const segment = this.segments.at(-1)!;
     for (const record of records) {
       this.summary.add(record);
-      segment.highest = Math.max(segment.highest, slotOf(record));
+      segment.highest = Math.max(segment.highest, recordSlot(record));
     }
   }
 
@@ -316,7 +316,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { folder } = options;
   const numbers = await segmentsIn(folder);
   const owner = await readMarker(options);
-  if (numbers.length === 0 && (owner !== null || (await sizeOf(path.join(folder, LEDGER))) !== null))
+  if (numbers.length === 0 && (owner !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
   // After a power cut during a checkpoint, some deleted segments may be back.
   const dropped = numbers.splice(
@@ -327,7 +327,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   for (const number of numbers) await reader.read(number, number === numbers.at(-1), owner !== null);
   const snapshots = new SnapshotFolder(folder);
   if (reader.head === null) {
-    const isLost = await hadSales(options.witnesses, folder, options.uid);
+    const isLost = await hadSales(options.marksFolder, folder, options.uid);
     if (isLost)
       notes.push(`tickets of this site were sold on this machine before, and ${folder} lacks them: this kiosk can only join the others`);
     return begin(options, lock, { notes, rejoins: options.rejoin === true || isLost });
@@ -341,18 +341,15 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { records, summary, lastId, segments, promisedBefore } = reader;
   // Before the witness is read: what another process writes there would come too late.
   await lock.add(head.incarnation);
-  const witnessed = await Witness.read(options.witnesses, folder, head.incarnation);
-  refuseCopy(options, owner, witnessed, lastId);
+  const marked = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
+  refuseCopy(options, owner, marked, lastId);
   const ledgerFile = new LedgerFile(options, head.incarnation);
-  const ledger = await ledgerFile.load(
-    { original: owner !== null && owner.origin !== 'copy', journalIsCurrent: witnessed.original },
-    notes,
-  );
+  const ledger = await ledgerFile.load({ original: owner !== null && owner.origin !== 'copy', journalIsCurrent: marked.original }, notes);
   const archive = await Archive.open(folder);
   const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
   if (owner?.origin !== 'original' || !owner.hasAnchor) await mark(options, head.incarnation);
-  const witness = await Witness.open(options.witnesses, folder, head.incarnation, lastId);
+  const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
   const store = new Store(options, lock, {
     incarnation: head.incarnation,
     records: [...records, ...applied],
@@ -364,7 +361,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
     snapshots,
     snapshot,
     archive,
-    witness,
+    highWaterMark,
     ledgerFile,
     ledger,
     promisedBefore,
@@ -388,7 +385,7 @@ async function appliedBeyond(records: readonly JournalRecord[], archive: Archive
     for (const { slot, ballot, value } of page) applied.push({ t: 'learn', slot, ballot, value });
     next += page.length;
   }
-  const values = new Map(applied.map((record) => [slotOf(record), record]));
+  const values = new Map(applied.map((record) => [recordSlot(record), record]));
   for (const record of records) {
     const known = record.t === 'accept' ? values.get(record.slot) : undefined;
     if (record.t !== 'accept' || known?.t !== 'learn' || compareBallots(record.ballot, known.ballot) < 0) continue;
@@ -424,7 +421,7 @@ async function begin(
   const archive = await Archive.open(options.folder);
   const segment = await createSegment(options, 1, [{ _id: 1, h: head }]);
   await mark(options, incarnation);
-  const witness = await Witness.open(options.witnesses, options.folder, incarnation, 1);
+  const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
   return new Store(options, lock, {
     incarnation,
     records: [],
@@ -436,7 +433,7 @@ async function begin(
     snapshots,
     snapshot: null,
     archive,
-    witness,
+    highWaterMark,
     ledgerFile: new LedgerFile(options, incarnation),
     ledger: [],
     promisedBefore: ZERO_BALLOT,
@@ -446,7 +443,7 @@ async function begin(
 
 /** Sets the data aside and begins a new incarnation. If the site is open, it does not vote until it is readmitted. */
 async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayFound = false): Promise<Store> {
-  const aside = await setAside(options.folder);
+  const aside = await quarantine(options.folder);
   const store = await begin(options, lock, {
     notes: [
       `${reason}. The data were put aside in ${aside}; this kiosk joins the site again${mayFound ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
@@ -459,7 +456,7 @@ async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayFoun
 }
 
 function handsOutNumbers(record: JournalRecord): boolean {
-  return (record.t === 'accept' || record.t === 'learn') && commandsOf(record.value).some(({ op }) => op === 'buy' || op === 'lend');
+  return (record.t === 'accept' || record.t === 'learn') && commandsIn(record.value).some(({ op }) => op === 'buy' || op === 'lend');
 }
 
 interface Marker {
@@ -478,7 +475,7 @@ async function mark({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnati
 /** Null for a new folder. @throws StorageError if another kiosk or site uses the folder */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
-  if ((await sizeOf(file)) === null) return null;
+  if ((await fileSize(file)) === null) return null;
   let owner: { kiosk?: unknown; uid?: unknown; incarnation?: unknown } & Origin;
   try {
     owner = JSON.parse(await readFile(file, 'utf8')) as typeof owner;
@@ -495,13 +492,13 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
  * another disk.
  * @throws StorageError if votes may be missing
  */
-function refuseCopy({ folder }: StoreOptions, owner: Marker | null, witnessed: Witnessed, last: number): void {
-  if (witnessed.last > last)
+function refuseCopy({ folder }: StoreOptions, owner: Marker | null, marked: MarkReading, last: number): void {
+  if (marked.last > last)
     throw new StorageError(
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
   // The marker is written before the second record.
   const original = owner === null ? last === 1 : owner.origin === 'original';
-  if (!original && !witnessed.original) throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
+  if (!original && !marked.original) throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

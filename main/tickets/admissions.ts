@@ -57,7 +57,7 @@ export class Admissions {
 
   /** Null if nobody was admitted with the ticket, or that was undone. */
   find(key: Key): LastAdmission | null {
-    const row = this.index.find(textOf(key), (candidate) => {
+    const row = this.index.find(formatKey(key), (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
       return reader.u32() === key.sale && reader.u8() === key.place && reader.u8() !== PAST;
     });
@@ -91,6 +91,6 @@ const OUT = 1;
 const PAST = 2;
 
 /** The key's bytes as a string, for the index of ids. */
-function textOf({ sale, place }: Key): string {
+function formatKey({ sale, place }: Key): string {
   return String.fromCharCode(sale >>> 24, (sale >>> 16) & 0xff, (sale >>> 8) & 0xff, sale & 0xff, place);
 }

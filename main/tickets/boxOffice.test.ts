@@ -198,7 +198,7 @@ describe('events', () => {
     const tickets = opened();
     one(tickets, buy('early', '1 match'));
     one(tickets, change({ kind: 'close', event: 'match' }));
-    const before = tickets.itemsOf('early');
+    const before = tickets.findItems('early');
     expect(tickets.resolve([{ n: 1 }], 0)).toEqual({ ok: true, items: [{ n: 1, event: 'gala', category: 'adult' }] });
     expect(tickets.resolve([{ n: 1 }], 0, before)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
     expect(tickets.resolve([{ n: 2 }], 0, before)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });

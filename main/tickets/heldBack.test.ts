@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BuyAnswer } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/buy';
 import { batch, buy, event, founding } from './fixtures';
 import { Tickets } from './tickets';
 
@@ -20,7 +20,7 @@ function sold(): Tickets {
 
 function take(tickets: Tickets, n: number): readonly number[] {
   const [result] = tickets.apply(tickets.applied + 1, batch(buy(`r${tickets.applied}`, `${n} a`)));
-  return result?.ok ? (result as BuyAnswer).items.flatMap((item) => item.tickets) : [];
+  return result?.ok ? (result as BuyResponse).items.flatMap((item) => item.tickets) : [];
 }
 
 describe('tickets that a lost part of the log may have sold', () => {

@@ -1,5 +1,5 @@
 import type { Hold } from '../../shared/commands/fields';
-import { momentOf } from '../../shared/domain/eventTimes';
+import { parseTime } from '../../shared/domain/eventTimes';
 
 /** Tickets of one event that are held for somebody until a time. They have no numbers before they are sold. */
 export class Holds {
@@ -24,7 +24,7 @@ export class Holds {
 
   /** When the next one ends, in ms since 1970; infinite without any. */
   get deadline(): number {
-    return Math.min(...this.all.map(({ until }) => momentOf(until)));
+    return Math.min(...this.all.map(({ until }) => parseTime(until)));
   }
 
   find(id: string): Hold | undefined {
@@ -46,6 +46,6 @@ export class Holds {
 
   /** @param now the log's time */
   expire(now: number): void {
-    for (const hold of this.all) if (now >= momentOf(hold.until)) this.take(hold);
+    for (const hold of this.all) if (now >= parseTime(hold.until)) this.take(hold);
   }
 }

@@ -4,7 +4,7 @@ export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger } from './ledger';
 export type { Refused } from './refusals';
 export { unknownEvent } from './refusals';
-export { contentsOf, EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
+export { commandFingerprint, EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleScan';
 export { needsPrinting, saleId } from './sales';

@@ -5,10 +5,10 @@ import type { ConfirmCommand } from '../../shared/commands/confirm';
 import type { RequestId } from '../../shared/commands/fields';
 import type { PrintCommand } from '../../shared/commands/print';
 import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/domain/reserves';
-import { say } from '../../shared/i18n/messages';
+import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { Command } from '../../shared/log/values';
-import { orderOf, paymentFor } from './commands/buy';
+import { paymentFor, resolveOrder } from './commands/buy';
 import { confirm } from './commands/confirm';
 import type { State } from './commands/handler';
 import { print } from './commands/print';
@@ -51,7 +51,7 @@ export class Ledger {
     this.length += 1;
     this.inUse = record.t !== 'ended';
     if (record.t === 'closed') this.closed.add(record.reserve);
-    if (record.t === 'resumed') this.completeFrom = slotOf(record.reserve);
+    if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'lost') {
       this.completeFrom = Number.POSITIVE_INFINITY;
       for (const [name, made] of this.sales) if (this.isLost(reserveOfSale(name))) this.sales.set(name, asPrinted(made));
@@ -70,7 +70,7 @@ export class Ledger {
 
   /** Whether a reserve may have made sales that this ledger lacks. */
   isLost(reserve: string): boolean {
-    return slotOf(reserve) < this.completeFrom && !this.closed.has(reserve);
+    return parseSaleSlot(reserve) < this.completeFrom && !this.closed.has(reserve);
   }
 
   /** The sales that the log does not have, oldest first. */
@@ -105,18 +105,18 @@ export class Ledger {
   /** The sale that a buy would make from a reserve, or why it makes none. @param at ms since 1970 */
   planSale(command: BuyCommand, reserve: Reserve, at: number): ReserveSale | Refused {
     const state = this.state();
-    const order = orderOf(state, command);
+    const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.leftOf(categoryIndex) !== null);
-    if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', say('needs_network'));
+    const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingIn(categoryIndex) !== null);
+    if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', messageFields('needs_network'));
     const left = new Map<string, number[]>();
     for (const [{ spec, salesEnd }, n] of order.wanted) {
       // The log can't tell this kiosk the time.
-      if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', say('sales_ended', spec.name));
+      if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', messageFields('sales_ended', spec.name));
       const numbers = [...this.unsold(reserve, spec.id)];
       const remaining = numbers.length;
-      if (remaining === 0) return { ...refused('buy', 'sold_out', say('none_left_here', spec.name)), remaining };
-      if (remaining < n) return { ...refused('buy', 'not_enough', say('few_left_here', spec.name, remaining)), remaining };
+      if (remaining === 0) return { ...refused('buy', 'sold_out', messageFields('none_left_here', spec.name)), remaining };
+      if (remaining < n) return { ...refused('buy', 'not_enough', messageFields('few_left_here', spec.name, remaining)), remaining };
       left.set(spec.id, numbers);
     }
     const payment = paymentFor(command, order.total, state.locality!.currency);
@@ -185,14 +185,14 @@ export class Ledger {
     });
     if (items.length < made.items.length) return null;
     const returned = made.marks.claims.map(() => false);
-    return { ...made, ...made.marks, ...NO_ROW, name: made.sale, slot: slotOf(made.sale), status: 'live', items, returned };
+    return { ...made, ...made.marks, ...NO_ROW, name: made.sale, slot: parseSaleSlot(made.sale), status: 'live', items, returned };
   }
 }
 
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
 /** The slot in which a reserve, or the reserve of a sale, was lent. */
-function slotOf(sale: string): number {
+function parseSaleSlot(sale: string): number {
   return Number.parseInt(sale, 10);
 }
 
@@ -203,11 +203,11 @@ function itemsText({ items }: BuyCommand | BuyResult): string {
 function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSale): BuyResult {
   const total = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
   const sold = items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets }));
-  return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: slotOf(sale), unreported: true };
+  return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
 function pageResult({ sale, copies }: Page, command: Command): CommandResult {
-  const done = { ok: true, sale, slot: slotOf(sale) } as const;
+  const done = { ok: true, sale, slot: parseSaleSlot(sale) } as const;
   const result: CommandResult = copies === undefined ? { ...done, op: 'confirm' } : { ...done, op: 'print', copies };
   return command.op === result.op && command.sale === sale ? result : reused(command);
 }

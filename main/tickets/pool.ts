@@ -1,6 +1,6 @@
 import type { EventState } from '../../shared/api/responses';
 import type { Hold } from '../../shared/commands/fields';
-import { type EventTimes, isOver, salesEndOf } from '../../shared/domain/eventTimes';
+import { type EventTimes, isOver, salesEndTime } from '../../shared/domain/eventTimes';
 import type { CategorySpec, EventSpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
 import { Holds } from './holds';
@@ -142,7 +142,7 @@ export class Pool {
   }
 
   /** How many tickets the quota of a category leaves; null without a quota. */
-  leftOf(categoryIndex: number): number | null {
+  remainingIn(categoryIndex: number): number | null {
     const { quota } = this.spec.categories[categoryIndex]!;
     return quota === undefined ? null : Math.max(0, quota - (this.taken[categoryIndex] ?? 0));
   }
@@ -177,7 +177,7 @@ export class Pool {
 
   /** When its sales end by themselves, in ms since 1970; null for never or not any more. */
   get salesEnd(): number | null {
-    return this.open && this.past === undefined ? salesEndOf(this.current) : null;
+    return this.open && this.past === undefined ? salesEndTime(this.current) : null;
   }
 
   /** When its sales or a hold end by themselves, in ms since 1970; infinite for never. */
@@ -221,7 +221,7 @@ export class Pool {
   }
 
   private isLate(now: number): boolean {
-    const end = salesEndOf(this.current);
+    const end = salesEndTime(this.current);
     return end !== null && now >= end;
   }
 
@@ -276,7 +276,7 @@ export class Pool {
 
   /** Frees numbers that were in a reserve. */
   release(numbers: readonly number[]): void {
-    for (const range of rangesOf(numbers)) this.add(range);
+    for (const range of toRanges(numbers)) this.add(range);
   }
 
   /** Takes a number that a kiosk sold after its reserve was written off. @returns false if it is not free */
@@ -322,7 +322,7 @@ export class Pool {
       taken.push([from, part]);
       missing -= part;
     }
-    return (this.downward ? taken.reverse() : taken).flatMap(numbersOf);
+    return (this.downward ? taken.reverse() : taken).flatMap(expandRange);
   }
 
   /** Returns the numbers of an undone sale. */
@@ -356,7 +356,7 @@ export class Pool {
     return {
       ...this.spec,
       categories: this.spec.categories.flatMap((category, index) => {
-        const left = this.leftOf(index);
+        const left = this.remainingIn(index);
         return category.retired ? [] : [left === null ? category : { ...category, left }];
       }),
       sold: this.spec.capacity - this.count - heldBack - lent,
@@ -398,7 +398,7 @@ export class Pool {
     pool.cancelled = cancelled === true;
     pool.free = [...free];
     pool.taken = [...taken];
-    pool.count = sizeOf(free);
+    pool.count = countNumbers(free);
     pool.inside = inside;
     pool.heldBack = heldBack;
     pool.downward = downward === true;
@@ -441,7 +441,7 @@ export class Pool {
       return [below, above].filter((range) => range[1] > 0);
     });
     this.free.splice(from, to - from, ...kept);
-    this.count += sizeOf(kept) - sizeOf(touched);
+    this.count += countNumbers(kept) - countNumbers(touched);
   }
 
   /** Index of the first range that begins above a number. */
@@ -456,12 +456,12 @@ export class Pool {
   }
 }
 
-function sizeOf(ranges: readonly Range[]): number {
+function countNumbers(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [, count]) => sum + count, 0);
 }
 
 /** Turns ascending numbers into ranges. */
-export function rangesOf(numbers: readonly number[]): Range[] {
+export function toRanges(numbers: readonly number[]): Range[] {
   const ranges: [number, number][] = [];
   for (const number of numbers) {
     const last = ranges.at(-1);
@@ -471,6 +471,6 @@ export function rangesOf(numbers: readonly number[]): Range[] {
   return ranges;
 }
 
-export function numbersOf([first, count]: Range): number[] {
+export function expandRange([first, count]: Range): number[] {
   return Array.from({ length: count }, (_, index) => first + index);
 }

@@ -297,10 +297,10 @@ class Model {
 
   outcome(command: Command, name: string, now: number): string {
     for (const pool of this.pools.values()) pool.holds = pool.holds.filter(({ n, until }) => n > 0 && until > now);
-    const { requestId, kiosk: _kiosk, clerk: _clerk, issued: _issued, at: _at, ...contents } = command;
+    const { requestId, kiosk: _kiosk, clerk: _clerk, issued: _issued, at: _at, ...fingerprint } = command;
     const held = command.op === 'hold' && command.action.kind === 'make' ? { action: { ...command.action, until: undefined } } : {};
     const asked = JSON.stringify({
-      ...contents,
+      ...fingerprint,
       ...held,
       reason: undefined,
       outcome: undefined,
@@ -318,12 +318,12 @@ class Model {
     }
     const known = this.settled.get(requestId);
     if (known !== undefined) return known.asked === asked ? known.outcome : 'id_reused';
-    const outcome = this.carryOut(command, asked, name, now);
+    const outcome = this.execute(command, asked, name, now);
     if (!this.sales.has(requestId)) this.settled.set(requestId, { asked, outcome });
     return outcome;
   }
 
-  private carryOut(command: Command, asked: string, name: string, now: number): string {
+  private execute(command: Command, asked: string, name: string, now: number): string {
     switch (command.op) {
       case 'lend':
       case 'settle':
@@ -342,7 +342,7 @@ class Model {
         const pool = this.pools.get(action.event);
         if (pool === undefined) return 'unknown_event';
         if (!pool.open) return 'closed';
-        const left = leftOf(pool);
+        const left = remainingIn(pool);
         if (action.n > left) return left === 0 ? 'sold_out' : 'not_enough';
         const until = Date.parse(action.until);
         if (until <= now) return 'too_late';
@@ -484,7 +484,8 @@ class Model {
       pool.cancelled ||= action.kind === 'cancel';
       if (action.kind === 'cancel') pool.holds = [];
     } else {
-      if (action.capacity !== undefined && action.capacity < Math.max(0, ...pool.out, pool.capacity - leftOf(pool))) return 'not_allowed';
+      if (action.capacity !== undefined && action.capacity < Math.max(0, ...pool.out, pool.capacity - remainingIn(pool)))
+        return 'not_allowed';
       if (action.prices?.some(({ category }) => !pool.prices.has(category))) return 'unknown_category';
       pool.capacity = action.capacity ?? pool.capacity;
       for (const { category, price } of action.prices ?? []) pool.prices.set(category, price);
@@ -576,7 +577,7 @@ class Model {
     for (const { event: of } of items) {
       const pool = this.pools.get(of)!;
       const wanted = wantedOf(pool);
-      const left = leftOf(pool) + (hold !== undefined && pool.holds.includes(hold) ? hold.n : 0);
+      const left = remainingIn(pool) + (hold !== undefined && pool.holds.includes(hold) ? hold.n : 0);
       if (wanted > left) return left === 0 ? 'sold_out' : 'not_enough';
     }
     for (const { event: of, category } of items) {
@@ -621,7 +622,7 @@ function modelPool({ capacity, categories }: EventSpec): ModelPool {
   };
 }
 
-function leftOf({ capacity, out, holds }: ModelPool): number {
+function remainingIn({ capacity, out, holds }: ModelPool): number {
   return capacity - out.size - holds.reduce((sum, { n }) => sum + n, 0);
 }
 

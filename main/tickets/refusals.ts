@@ -1,6 +1,6 @@
 import type { AppliedReason, CommandResult } from '../../shared/api/responses';
-import { loggedDefinitionOf } from '../../shared/commands';
-import { say, type Words } from '../../shared/i18n/messages';
+import { findLoggedDefinition } from '../../shared/commands';
+import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Command } from '../../shared/log/values';
 import type { Pool } from './pool';
 import { type Sale, saleId } from './sales';
@@ -15,56 +15,56 @@ function listed(names: readonly string[]): [names: readonly string[], more: numb
   return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
 }
 
-export function unknownEvent(event: string, known: readonly string[]): Words {
-  return known.length === 0 ? say('no_events') : say('unknown_event', event, ...listed(known));
+export function unknownEvent(event: string, known: readonly string[]): MessageFields {
+  return known.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...listed(known));
 }
 
-export function unknownCategory({ spec, categories }: Pool, category: string): Words {
-  return say('unknown_category', spec.id, category, ...listed(categories.map(({ id }) => id)));
+export function unknownCategory({ spec, categories }: Pool, category: string): MessageFields {
+  return messageFields('unknown_category', spec.id, category, ...listed(categories.map(({ id }) => id)));
 }
 
-export function refused(op: Command['op'], reason: AppliedReason, words: Words): Refused {
+export function refused(op: Command['op'], reason: AppliedReason, words: MessageFields): Refused {
   return { ok: false, op, reason, ...words };
 }
 
 /** Why tickets of an event are not on sale; null if they are. */
 export function notOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
-  if (cancelled) return refused(op, 'closed', say('event_cancelled', spec.name));
-  return open ? null : refused(op, 'closed', say(ended ? 'sales_ended' : 'closed', spec.name));
+  if (cancelled) return refused(op, 'closed', messageFields('event_cancelled', spec.name));
+  return open ? null : refused(op, 'closed', messageFields(ended ? 'sales_ended' : 'closed', spec.name));
 }
 
 export function unknownHold(op: Command['op'], hold: string): Refused {
-  return refused(op, 'unknown_hold', say('unknown_hold', hold));
+  return refused(op, 'unknown_hold', messageFields('unknown_hold', hold));
 }
 
 export function expired({ op }: Command): CommandResult {
-  return refused(op, 'expired', say('expired', loggedDefinitionOf(op).notDone));
+  return refused(op, 'expired', messageFields('expired', findLoggedDefinition(op).notDone));
 }
 
 export function reused({ op, requestId }: Command): CommandResult {
-  return refused(op, 'id_reused', say('id_reused', requestId));
+  return refused(op, 'id_reused', messageFields('id_reused', requestId));
 }
 
 /** The request was cancelled, before or after it took effect. */
 export function cancelledBuy({ op, requestId }: Command): CommandResult {
-  return refused(op, 'cancelled', say('cancelled', requestId));
+  return refused(op, 'cancelled', messageFields('cancelled', requestId));
 }
 
 export function withdrawn(): CommandResult {
-  return refused('change', 'withdrawn', say('withdrawn'));
+  return refused('change', 'withdrawn', messageFields('withdrawn'));
 }
 
 export function unknownSale(op: Command['op'], sale: string): Refused {
-  return refused(op, 'unknown_sale', say('unknown_sale', sale));
+  return refused(op, 'unknown_sale', messageFields('unknown_sale', sale));
 }
 
 /** Tickets that were given back are no longer valid, although the rest of the sale is. */
 export function refunded(op: Command['op'], sale: Sale): Refused {
-  return refused(op, 'already_void', say('ticket_refunded', saleId(sale)));
+  return refused(op, 'already_void', messageFields('ticket_refunded', saleId(sale)));
 }
 
 /** Its tickets are back in the pool. */
 export function notLive(op: Command['op'], sale: Sale): Refused {
-  if (sale.status === 'void') return refused(op, 'already_void', say('already_void', saleId(sale)));
-  return refused(op, 'cancelled', say('sale_cancelled', saleId(sale)));
+  if (sale.status === 'void') return refused(op, 'already_void', messageFields('already_void', saleId(sale)));
+  return refused(op, 'cancelled', messageFields('sale_cancelled', saleId(sale)));
 }

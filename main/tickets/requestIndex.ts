@@ -20,13 +20,13 @@ export class RequestIndex {
 
   /** The row with this id that `matches` accepts, or null. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
-    const hash = hashOf(id);
-    return this.tableOf(hash).find(hash, matches);
+    const hash = hashRequestId(id);
+    return this.findTable(hash).find(hash, matches);
   }
 
   add(id: RequestId, row: number): void {
-    const hash = hashOf(id);
-    this.tableOf(hash).add(hash, row);
+    const hash = hashRequestId(id);
+    this.findTable(hash).add(hash, row);
   }
 
   /** Adds an id that is stored as ASCII bytes in a table. */
@@ -34,10 +34,10 @@ export class RequestIndex {
     let hash = FNV_START;
     for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
     hash = mixed(hash);
-    this.tableOf(hash).add(hash, row);
+    this.findTable(hash).add(hash, row);
   }
 
-  private tableOf(hash: number): Table {
+  private findTable(hash: number): Table {
     return this.tables[hash >>> (32 - TABLES_BITS)]!;
   }
 }
@@ -82,7 +82,7 @@ class Table {
   }
 }
 
-function hashOf(id: RequestId): number {
+function hashRequestId(id: RequestId): number {
   let hash = FNV_START;
   for (let index = 0; index < id.length; index += 1) hash = Math.imul(hash ^ id.charCodeAt(index), FNV_PRIME);
   return mixed(hash);

@@ -5,7 +5,7 @@ import type { RequestId } from '../../shared/commands/fields';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
 import type { Command } from '../../shared/log/values';
-import { meaningOf } from './commands';
+import { findHandler } from './commands';
 import { cancelledBuy, reused, withdrawn } from './refusals';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
 import type { SettledTable } from './settled';
@@ -41,11 +41,11 @@ export class Requests {
     }
     const settled = this.settled(requestId, slot);
     if (settled === null) return null;
-    return settled.asked === contentsOf(command) ? settled.result : reused(command);
+    return settled.asked === commandFingerprint(command) ? settled.result : reused(command);
   }
 
   /** The items of the buy with this id, if the log has it. */
-  itemsOf(id: RequestId, slot: Slot): readonly BuyItem[] | null {
+  findItems(id: RequestId, slot: Slot): readonly BuyItem[] | null {
     const sale = this.sales.ofRequest(id);
     if (sale !== null) return sale.status === 'never' ? null : soldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
     const settled = this.settled(id, slot);
@@ -66,11 +66,11 @@ export class Requests {
       `request ${requestId} takes effect a second time`,
     );
     const table = command.op === 'change' && result.ok ? this.lasting : this.refusals;
-    table.add(slot, requestId, contentsOf(command), result);
+    table.add(slot, requestId, commandFingerprint(command), result);
   }
 }
 
 /** Returns what a command asks for, as text. Two commands that mean the same have the same text. */
-export function contentsOf(command: Command): string {
-  return canonicalJson([command.op, ...meaningOf(command).contents(command)]);
+export function commandFingerprint(command: Command): string {
+  return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }

@@ -56,7 +56,7 @@ describe('a reported sale', () => {
   it('keeps its name, time, clerk, price and print claims, whatever has happened since', () => {
     const office = new Office();
     office.give({ op: 'shift', action: { kind: 'open', float: 0 }, clerk: 'ann' });
-    const made = office.sellAlone('a', '1 match + 2 match/child', { clerk: 'ann', shift: 1 });
+    const made = office.sellOffline('a', '1 match + 2 match/child', { clerk: 'ann', shift: 1 });
     office.change({ prices: [{ category: 'adult', price: 9_900 }] });
     office.give(buy('b', '1 match'));
     office.give({ op: 'shift', action: { kind: 'close', shift: 1, counted: 2_200 } });
@@ -87,7 +87,7 @@ describe('a reported sale', () => {
     ],
   ])('is valid although its request was %s', (_, meanwhile, kind, sold) => {
     const office = new Office();
-    const made = office.sellAlone('a', '1 match');
+    const made = office.sellOffline('a', '1 match');
     for (const command of meanwhile) office.give(command);
     expect(office.settle([{ ...made, gaveUp: true }])).toMatchObject({ notes: [{ kind }] });
     expect(office.match.sold).toBe(sold);
@@ -96,14 +96,14 @@ describe('a reported sale', () => {
 
   it('cancels no sale that its kiosk did not give up', () => {
     const office = new Office();
-    office.sellAlone('a', '1 match');
+    office.sellOffline('a', '1 match');
     office.give(buy('a', '1 match'));
     expect(office.settle()).toMatchObject({ notes: [{ kind: 'repeated' }] });
   });
 
   it('has let one person in before it was reported, and lets in no other', () => {
     const office = new Office();
-    office.sellAlone('a', '2 match');
+    office.sellOffline('a', '2 match');
     expect(office.admit('3.1001', 2)).toMatchObject({ ok: true, unreported: true, inside: 1 });
     expect(office.admit('3.1002', 2)).toMatchObject({ reason: 'already_used' });
     expect(office.admit('3.1001', 11)).toMatchObject({ reason: 'unknown_sale' });
@@ -115,7 +115,7 @@ describe('a reported sale', () => {
 
   it('gets another name and an alarm if a restored disk has sold it again', () => {
     const office = new Office();
-    const again = { ...office.sellAlone('a', '1 match'), requestId: 'b', secret: 8 };
+    const again = { ...office.sellOffline('a', '1 match'), requestId: 'b', secret: 8 };
     office.settle();
     expect(office.settle([again])).toMatchObject({ notes: [{ kind: 'sold_twice', other: '3.1001' }] });
     expect(office.settle([again])).toMatchObject({ sales: [] });
@@ -140,7 +140,7 @@ describe('a lost reserve', () => {
 
   it('is still settled after a wrong write-off, and a number that was sold twice is not sold a third time', () => {
     const office = new Office();
-    office.sellAlone('a', '3 match');
+    office.sellOffline('a', '3 match');
     office.writeOff(1);
     office.give(buy('b', '1 match'));
     expect(office.settle()).toMatchObject({ notes: [{ kind: 'sold_twice', sale: '3.1001', other: '5.1', number: 2 }] });
@@ -152,7 +152,7 @@ describe('a lost reserve', () => {
 
   it('does not take the admission of a ticket that got its number later', () => {
     const office = new Office();
-    const made = office.sellAlone('a', '1 match');
+    const made = office.sellOffline('a', '1 match');
     office.settle([]);
     office.lend(RESERVE);
     expect(office.admit('5.1001', 1)).toMatchObject({ ok: true });
@@ -163,7 +163,7 @@ describe('a lost reserve', () => {
 
   it('stays lent after an import, whose tickets count as printed', () => {
     const office = new Office();
-    office.give({ op: 'import', sale: office.sellAlone('a', '3 match') });
+    office.give({ op: 'import', sale: office.sellOffline('a', '3 match') });
     expect(office.match).toMatchObject({ sold: 3, lent: 7 });
     expect(office.give({ op: 'cancel', target: 'a' })).toMatchObject({ reason: 'printed' });
   });
@@ -173,7 +173,7 @@ describe('a lost reserve', () => {
     expect(office.tickets.programme.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
     office.apply({ kind: 'recovery', generation: 2, members: founding().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
     expect(office.match).toMatchObject({ lent: 10, heldBack: 15 });
-    office.sellAlone('a', '3 match');
+    office.sellOffline('a', '3 match');
     expect(office.settle()).toMatchObject({ freed: [] });
     expect(office.match).toMatchObject({ sold: 3, heldBack: 22, remaining: 75 });
   });

@@ -73,18 +73,18 @@ export class Reserves {
     return this.all.find((reserve) => reserve.incarnation === incarnation);
   }
 
-  holderOf(event: string, number: number): Reserve | undefined {
+  findHolder(event: string, number: number): Reserve | undefined {
     return this.all.find((reserve) => numbersIn(reserve, event).includes(number));
   }
 
   /** The id of a kiosk's newest reserve, settled or not; null for none. */
-  newestOf(kiosk: KioskId): string | null {
+  findNewest(kiosk: KioskId): string | null {
     return this.borrower(kiosk)?.newest ?? null;
   }
 
   /** Whether a `lend` is current: it names the kiosk's newest reserve, and this incarnation holds none. */
   isNext({ kiosk, incarnation, after }: { kiosk: KioskId; incarnation: string; after: string | null }): boolean {
-    return after === this.newestOf(kiosk) && this.heldBy(incarnation) === undefined;
+    return after === this.findNewest(kiosk) && this.heldBy(incarnation) === undefined;
   }
 
   /**
@@ -125,7 +125,7 @@ export class Reserves {
    * A reserve is large if it has more than twice what a pool would lend it now. It is small if it has less than half of its fair share,
    * or less than `keep` although there is enough for all kiosks.
    */
-  sizeOf(held: Reserve, kiosks: number, now: number): 'large' | 'small' | 'right' {
+  judgeSize(held: Reserve, kiosks: number, now: number): 'large' | 'small' | 'right' {
     if (held.items.some(({ event, tickets }) => tickets.length > 2 * this.pool(event).share(tickets.length, now))) return 'large';
     let room = MAX_RESERVE;
     for (const [event, fairShare] of this.fairShares(kiosks, now)) {
@@ -164,7 +164,7 @@ export class Reserves {
 
   /** Takes a sold number out of the reserve that has it. @returns false if none has */
   takeSold(event: string, number: number): boolean {
-    const reserve = this.holderOf(event, number);
+    const reserve = this.findHolder(event, number);
     const item = reserve?.items.find((one) => one.event === event);
     if (reserve === undefined || item === undefined) return false;
     this.takeOut(reserve, item, (other) => other === number);

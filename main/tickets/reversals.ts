@@ -2,7 +2,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { RowReader, Rows, RowWriter } from './rows';
 
 /** How tickets of a sale were given back: by whom, when and why. */
-export interface Undone {
+export interface Reversal {
   /** Row of the sale. */
   readonly sale: number;
   /** The tickets, by their indexes in the sale. */
@@ -27,7 +27,7 @@ const VOID = 1;
 const CANCELLED_AFTER_CLOSE = 2;
 
 /** Cancelled sales and refunds, in log order. */
-export class UndoneSales {
+export class Reversals {
   /** Rows of each sale. */
   private readonly bySale = new Map<number, number[]>();
   private readonly writer = new RowWriter();
@@ -49,7 +49,7 @@ export class UndoneSales {
     return this.rows.count;
   }
 
-  add({ sale, places, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Undone): void {
+  add({ sale, places, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Reversal): void {
     const { writer } = this;
     writer
       .begin()
@@ -67,12 +67,12 @@ export class UndoneSales {
   }
 
   /** Oldest first. */
-  ofSale(sale: number): readonly Undone[] {
+  ofSale(sale: number): readonly Reversal[] {
     return (this.bySale.get(sale) ?? []).map((row) => this.read(row));
   }
 
   /** The row with this number, from 0. */
-  read(row: number): Undone {
+  read(row: number): Reversal {
     const reader = new RowReader(this.rows.read(row));
     const sale = reader.u32();
     const end = reader.u8();

@@ -46,13 +46,13 @@ export class Rows {
   }
 
   /** Adds a copy of the first `length` bytes. @returns the row's number */
-  add(contents: Uint8Array, length: number): number {
+  add(fingerprint: Uint8Array, length: number): number {
     invariant(length <= ROW_BYTES_MAX, `a row of ${length} bytes is too long`);
     let chunk = this.chunks.at(-1);
     if (chunk === undefined || chunk.used + LENGTH_BYTES + length > chunk.bytes.length) chunk = this.open();
     chunk.view.setUint16(chunk.used, length);
     const start = chunk.used + LENGTH_BYTES;
-    chunk.bytes.set(contents.subarray(0, length), start);
+    chunk.bytes.set(fingerprint.subarray(0, length), start);
     noteStart(chunk, start);
     chunk.used = start + length;
     this.next += 1;
@@ -60,17 +60,17 @@ export class Rows {
   }
 
   read(row: number): Row {
-    const chunk = this.chunkOf(row);
+    const chunk = this.findChunk(row);
     const at = chunk.starts[row - chunk.first]!;
     return { view: chunk.view, at, length: chunk.view.getUint16(at - LENGTH_BYTES) };
   }
 
   /** Changes one byte of a row. */
   set(row: number, offset: number, value: number): void {
-    const chunk = this.chunkOf(row);
+    const chunk = this.findChunk(row);
     if (chunk.shared) {
       chunk.bytes = chunk.bytes.slice();
-      chunk.view = viewOf(chunk.bytes);
+      chunk.view = toDataView(chunk.bytes);
       chunk.shared = false;
     }
     chunk.bytes[chunk.starts[row - chunk.first]! + offset] = value;
@@ -91,7 +91,7 @@ export class Rows {
       if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.used);
       if (chunk.bytes.length !== chunk.used) {
         chunk.bytes = chunk.bytes.slice(0, chunk.used);
-        chunk.view = viewOf(chunk.bytes);
+        chunk.view = toDataView(chunk.bytes);
       }
       chunk.shared = true;
       return chunk.bytes;
@@ -109,7 +109,7 @@ export class Rows {
       const chunk: Chunk = {
         first: rows.next,
         bytes: own,
-        view: viewOf(own),
+        view: toDataView(own),
         used: bytes.length,
         starts: NO_STARTS,
         rows: 0,
@@ -134,12 +134,12 @@ export class Rows {
     const full = this.chunks.at(-1);
     if (full !== undefined) full.starts = full.starts.slice(0, full.rows);
     const bytes = new Uint8Array(SNAPSHOT_PART_BYTES);
-    const chunk: Chunk = { first: this.next, bytes, view: viewOf(bytes), used: 0, starts: NO_STARTS, rows: 0, shared: false };
+    const chunk: Chunk = { first: this.next, bytes, view: toDataView(bytes), used: 0, starts: NO_STARTS, rows: 0, shared: false };
     this.chunks.push(chunk);
     return chunk;
   }
 
-  private chunkOf(row: number): Chunk {
+  private findChunk(row: number): Chunk {
     invariant(row >= this.first && row < this.next, `there is no row ${row} between ${this.first} and ${this.next}`);
     let low = 0;
     let high = this.chunks.length - 1;
@@ -165,7 +165,7 @@ function noteStart(chunk: Chunk, start: number): void {
   chunk.rows += 1;
 }
 
-function viewOf(bytes: Uint8Array): DataView {
+function toDataView(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
@@ -178,7 +178,7 @@ function enlarge(bytes: Uint8Array): Uint8Array {
 /** Writes the fields of a row into a buffer that every row reuses. */
 export class RowWriter {
   private readonly bytes = new Uint8Array(ROW_BYTES_MAX);
-  private readonly view = viewOf(this.bytes);
+  private readonly view = toDataView(this.bytes);
   private at = 0;
 
   begin(): this {

@@ -101,7 +101,7 @@ export interface SaleFacts {
 }
 
 /** Null for a request that was cancelled before it was sold. */
-export function factsOf(rows: Rows, row: number): SaleFacts | null {
+export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const { view, at } = rows.read(row);
   if (statusIn(view.getUint8(at + ROW.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW.payment)];

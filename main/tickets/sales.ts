@@ -7,14 +7,14 @@ import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { Paid } from '../../shared/domain/payment';
 import type { Marks, ReserveSale } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
-import { paidOf } from '../../shared/domain/takings';
+import { computePaid } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
-import { numbersOf, type Pool, rangesOf } from './pool';
+import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
-import type { Undone } from './reversals';
+import type { Reversal } from './reversals';
 import { RowReader, Rows, RowWriter } from './rows';
 import { packStatus, RECEIPTS_MAX, ROW, receiptsIn, type Status, statusIn } from './saleRow';
-import { factsOf, type SaleFacts, type SaleMatcher } from './saleScan';
+import { readSaleFacts, type SaleFacts, type SaleMatcher } from './saleScan';
 
 /** Claims of a ticket are counted up to this number. */
 const CLAIMS_MAX = 63;
@@ -238,7 +238,7 @@ export class Sales {
 
   /** What a report needs to know of a row; null if the request was cancelled before it was sold. */
   facts(row: number): SaleFacts | null {
-    return factsOf(this.rows, row);
+    return readSaleFacts(this.rows, row);
   }
 
   /** Returns the kiosk that made the sale in this row; null if each of its tickets was printed or given back. */
@@ -277,7 +277,7 @@ export class Sales {
       .u32(sale.secret);
     writer.ascii(sale.requestId).text(sale.clerk).u16(numbers).zeros(numbers).u8(sale.items.length);
     for (const { pool, categoryIndex, price, tickets } of sale.items) {
-      const ranges = rangesOf(tickets);
+      const ranges = toRanges(tickets);
       writer.u16(this.pools.indexOf(pool)).u16(categoryIndex).u32(price).u16(ranges.length);
       for (const [first, count] of ranges) writer.u32(first).u16(count);
     }
@@ -314,10 +314,10 @@ export class Sales {
       const categoryIndex = reader.u16();
       invariant(pool?.spec.categories[categoryIndex] !== undefined, `sale ${slot}.${index} is of an event that is not here`);
       const price = reader.u32();
-      const tickets = Array.from({ length: reader.u16() }, () => numbersOf([reader.u32(), reader.u16()])).flat();
+      const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
       return { pool, categoryIndex, price, tickets };
     });
-    const payment = paidOf(kind, given, itemsTotal(items), this.currency());
+    const payment = computePaid(kind, given, itemsTotal(items), this.currency());
     return {
       row,
       requestId,
@@ -345,7 +345,7 @@ export class Sales {
 const NOTHING_PAID: Paid = { kind: 'free', given: 0, change: 0, rounding: 0 };
 
 /** The category of an item, with its current name. */
-function categoryOf({ pool, categoryIndex }: SaleItem): CategorySpec {
+function itemCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
 
@@ -368,7 +368,7 @@ export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
 }
 
 /** Only these tickets of a sale, by their indexes in it. */
-export function partOf({ items }: Items, places: readonly number[]): Items {
+export function selectTickets({ items }: Items, places: readonly number[]): Items {
   const wanted = new Set(places);
   let first = 0;
   const parts = items.map((item) => {
@@ -382,19 +382,19 @@ export function partOf({ items }: Items, places: readonly number[]): Items {
 export function soldItems({ items }: Items): SoldItem[] {
   return items.map((item) => ({
     event: item.pool.spec.id,
-    category: categoryOf(item).id,
+    category: itemCategory(item).id,
     n: item.tickets.length,
     tickets: item.tickets,
   }));
 }
 
 /** Number of tickets. */
-export function ticketsOf({ items }: Items): number {
+export function countTickets({ items }: Items): number {
   return items.reduce((sum, { tickets }) => sum + tickets.length, 0);
 }
 
 /** The total in cents. */
-export function totalOf({ items }: Items): number {
+export function totalPrice({ items }: Items): number {
   return itemsTotal(items);
 }
 
@@ -409,7 +409,7 @@ export function saleResult(sale: NewSale & { readonly status?: Status }): Comman
     op: 'buy',
     sale: saleId(sale),
     items: soldItems(sale),
-    total: totalOf(sale),
+    total: totalPrice(sale),
     payment: sale.payment,
     shift: sale.shift,
     remaining: sale.remaining,
@@ -423,7 +423,7 @@ export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
     asked.length === items.length &&
     items.every((sold, index) => {
       const item = asked[index]!;
-      return item.event === sold.pool.spec.id && item.category === categoryOf(sold).id && item.n === sold.tickets.length;
+      return item.event === sold.pool.spec.id && item.category === itemCategory(sold).id && item.n === sold.tickets.length;
     })
   );
 }
@@ -433,13 +433,13 @@ export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
  * @param undone how its tickets were given back, oldest first
  * @param isUsed whether somebody was admitted with the ticket at this index in the sale
  */
-export function saleView(sale: Sale, undone: readonly Undone[], isUsed: (place: number) => boolean): SaleView {
+export function saleView(sale: Sale, undone: readonly Reversal[], isUsed: (place: number) => boolean): SaleView {
   const { requestId, slot, kiosk, clerk, at, status, payment, shift, claims, receipts } = sale;
   invariant(status !== 'never', `request ${requestId} was never sold`);
   let place = 0;
   const items = sale.items.map((item) => {
     const { pool, price, tickets } = item;
-    const category = categoryOf(item);
+    const category = itemCategory(item);
     const first = place;
     place += tickets.length;
     return {
@@ -464,13 +464,13 @@ export function saleView(sale: Sale, undone: readonly Undone[], isUsed: (place: 
     clerk,
     at,
     status,
-    total: totalOf(sale),
+    total: totalPrice(sale),
     payment,
     shift,
     receipts,
     undone: undone.map(({ places, at: undoneAt, slot: undoneIn, kiosk: where, clerk: who, approver, reason }) => {
-      const part = partOf(sale, places);
-      return { at: undoneAt, slot: undoneIn, kiosk: where, clerk: who, approver, reason, total: totalOf(part), items: soldItems(part) };
+      const part = selectTickets(sale, places);
+      return { at: undoneAt, slot: undoneIn, kiosk: where, clerk: who, approver, reason, total: totalPrice(part), items: soldItems(part) };
     }),
     items,
   };

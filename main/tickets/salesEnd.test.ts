@@ -90,7 +90,7 @@ describe("the log's time", () => {
   it('never goes back, and counts for every table', () => {
     at(DURING, buy('first', '1 match'));
     at(DURING - 60_000, buy('second', '1 match'));
-    expect(tickets.saleOf('second')?.at).toBe(DURING);
+    expect(tickets.findSaleByRequest('second')?.at).toBe(DURING);
   });
 });
 

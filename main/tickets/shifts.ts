@@ -4,7 +4,7 @@ import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
 import type { ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
 import type { Takings } from '../../shared/domain/takings';
-import { say } from '../../shared/i18n/messages';
+import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../../shared/log/snapshot';
 import type { Command } from '../../shared/log/values';
 import { refused } from './refusals';
@@ -66,14 +66,14 @@ export class Shifts {
   }
 
   /** The open shift of a clerk at a kiosk. */
-  openOf(kiosk: KioskId, clerk: string): ShiftView | null {
-    for (const shift of this.open.values()) if (shift.kiosk === kiosk && shift.clerk === clerk) return viewOf(shift);
+  findOpen(kiosk: KioskId, clerk: string): ShiftView | null {
+    for (const shift of this.open.values()) if (shift.kiosk === kiosk && shift.clerk === clerk) return toShiftView(shift);
     return null;
   }
 
   view(shift: number): ShiftView | null {
     const open = this.open.get(shift);
-    if (open !== undefined) return viewOf(open);
+    if (open !== undefined) return toShiftView(open);
     const row = this.rowOf.get(shift);
     return row === undefined ? null : this.closedAt(row);
   }
@@ -89,7 +89,7 @@ export class Shifts {
   /** Whether the drawer of an open shift has this much cash. */
   holds(shift: number, cents: number): boolean {
     const open = this.open.get(shift);
-    return open === undefined || viewOf(open).expected >= cents;
+    return open === undefined || toShiftView(open).expected >= cents;
   }
 
   /** Counts a sale or a refund. */
@@ -121,17 +121,18 @@ export class Shifts {
     const shift = this.open.get(action.shift);
     if (shift === undefined) return notOpen('shift', action.shift, this.view(action.shift));
     if (action.kind === 'close') return this.close(slot, shift, { clerk, at, counted: action.counted });
-    if (action.kind === 'out' && !this.holds(action.shift, action.cents)) return refused('shift', 'not_allowed', say('drawer_short'));
+    if (action.kind === 'out' && !this.holds(action.shift, action.cents))
+      return refused('shift', 'not_allowed', messageFields('drawer_short'));
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const moved = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
     this.open.set(shift.shift, moved);
-    return { ok: true, op: 'shift', shift: shift.shift, expected: viewOf(moved).expected, slot };
+    return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(moved).expected, slot };
   }
 
   private begin(slot: Slot, kiosk: KioskId, clerk: string, at: number, float: number): CommandResult {
-    const running = this.openOf(kiosk, clerk);
+    const running = this.findOpen(kiosk, clerk);
     if (running !== null) {
-      return refused('shift', 'not_allowed', say('shift_elsewhere', clerk, running.shift, kiosk));
+      return refused('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, running.shift, kiosk));
     }
     this.last += 1;
     this.open.set(this.last, { shift: this.last, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: NO_TOTALS });
@@ -143,7 +144,7 @@ export class Shifts {
     shift: OpenShift,
     by: { readonly clerk: string; readonly at: number; readonly counted: number },
   ): CommandResult {
-    const { expected, ...view } = viewOf(shift);
+    const { expected, ...view } = toShiftView(shift);
     const closed: Counted = { z: this.closed.count + 1, expected, counted: by.counted, difference: by.counted - expected };
     const { z, counted, difference } = closed;
     const kept: KeptShift = { ...view, expected, closed: { z, at: by.at, slot, clerk: by.clerk, counted, difference } };
@@ -178,11 +179,11 @@ function plus(sums: SumsByKind, { kind, tickets, takings }: Trade, sign: 1 | -1)
 
 /** The shift is closed or does not exist. */
 export function notOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
-  const words = view?.closed == null ? say('unknown_shift', shift) : say('shift_closed', shift, view.closed.z);
+  const words = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
   return refused(op, 'no_shift', words);
 }
 
-function viewOf(shift: OpenShift): ShiftView {
+function toShiftView(shift: OpenShift): ShiftView {
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return { ...shift, expected: shift.float + sold.cash.cents - back.cash.cents + rounding + cashIn - cashOut, closed: null };
 }

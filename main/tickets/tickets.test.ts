@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../shared/api/responses';
-import { loggedDefinitionOf } from '../../shared/commands';
+import { findLoggedDefinition } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { ALPHA } from '../../shared/constants';
 import { InvariantError } from '../../shared/invariant';
@@ -54,7 +54,7 @@ describe('the log', () => {
 
 it('knows which commands are too new for the version in the log', () => {
   const tickets = opened(['match', 100]);
-  const definition: { since?: (command: never) => number } = loggedDefinitionOf('buy');
+  const definition: { since?: (command: never) => number } = findLoggedDefinition('buy');
   definition.since = ({ expects }: BuyCommand) => (expects === undefined ? 1 : 2);
   try {
     expect(tickets.isTooNew(buy('a', '1 match'))).toBe(false);
@@ -188,7 +188,7 @@ describe('buy', () => {
       ],
     });
     expect(tickets.sale('3.1')?.requestId).toBe('b');
-    expect([tickets.saleOf('b')?.sale, tickets.saleOf('unsold')]).toEqual(['3.1', null]);
+    expect([tickets.findSaleByRequest('b')?.sale, tickets.findSaleByRequest('unsold')]).toEqual(['3.1', null]);
     const { sales, next } = tickets.sales.search(new SaleMatcher({}), tickets.sales.count, 9, 9);
     expect([sales.map(({ requestId }) => requestId), next]).toEqual([['d', 'b', 'a'], null]);
     for (const id of ['2.1', '2.3', '4.1', '3', '', '2.2.2', '02.2', '2.02', '-1.1', ' 2.2', '1e0.1']) expect(tickets.sale(id)).toBeNull();

@@ -1,17 +1,17 @@
 import type { CommandResult, EventState } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
-import { loggedDefinitionOf } from '../../shared/commands';
+import { findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { Locality } from '../../shared/domain/site';
-import type { Words } from '../../shared/i18n/messages';
+import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { governsFrom, type MembershipEntry, membershipOf, type Snapshot, type SnapshotPart } from '../../shared/log/snapshot';
+import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../../shared/log/snapshot';
 import type { Command, ConfigurationEntry, Founding, Value } from '../../shared/log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
-import { meaningOf } from './commands';
+import { findHandler } from './commands';
 import { checkAtGate, type Scanned } from './commands/admit';
 import { change } from './commands/change';
 import type { State } from './commands/handler';
@@ -23,7 +23,7 @@ import { Programme } from './programme';
 import { expired, unknownCategory, unknownEvent } from './refusals';
 import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, Requests } from './requests';
 import { Reserves } from './reserves';
-import { UndoneSales } from './reversals';
+import { Reversals } from './reversals';
 import { Rows } from './rows';
 import { type Sale, Sales, saleView } from './sales';
 import { SettledTable } from './settled';
@@ -35,7 +35,7 @@ interface AskedItem {
   readonly category?: string | undefined;
 }
 
-export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly words: Words };
+export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly words: MessageFields };
 
 /**
  * The application: it applies the log. The same log gives the same state, results and hash at every kiosk, so it uses no clock, random
@@ -45,7 +45,7 @@ export class Tickets implements State {
   readonly clerks: Clerks;
   readonly shifts: Shifts;
   readonly sales: Sales;
-  readonly undone: UndoneSales;
+  readonly undone: Reversals;
   readonly admissions: Admissions;
   readonly programme: Programme;
   readonly requests: Requests;
@@ -76,7 +76,7 @@ export class Tickets implements State {
     this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'), new Map(head.reportedSince));
     this.reserves = new Reserves(this.programme, head.reserves);
     this.sales = new Sales(this.programme.pools, () => this.siteLocality!.currency, rows('sales'));
-    this.undone = new UndoneSales(rows('undone'));
+    this.undone = new Reversals(rows('undone'));
     for (const row of this.undone.afterClose()) uncount(this, this.sales.at(row));
     this.admissions = new Admissions(rows('admissions'));
     this.requests = new Requests(
@@ -188,7 +188,7 @@ export class Tickets implements State {
 
   /** Whether some kiosk may not know this command yet, as far as the log has been applied here. */
   isTooNew(command: Command): boolean {
-    const { since } = loggedDefinitionOf(command.op);
+    const { since } = findLoggedDefinition(command.op);
     return since !== undefined && since(command as never) > this.version;
   }
 
@@ -204,7 +204,7 @@ export class Tickets implements State {
   }
 
   /** The secret in the codes of a sale's tickets; null if there is no such sale. */
-  secretOf(id: string): number | null {
+  saleSecret(id: string): number | null {
     return this.sales.find(id)?.secret ?? null;
   }
 
@@ -229,7 +229,7 @@ export class Tickets implements State {
   }
 
   /** The sale made by a request; null if it was not sold. */
-  saleOf(id: RequestId): SaleView | null {
+  findSaleByRequest(id: RequestId): SaleView | null {
     const sale = this.sales.ofRequest(id);
     return sale === null || sale.status === 'never' ? null : this.view(sale);
   }
@@ -258,14 +258,14 @@ export class Tickets implements State {
   }
 
   /** The items of the buy with this id, if the log has it. */
-  itemsOf(id: RequestId): readonly BuyItem[] | null {
-    return this.requests.itemsOf(id, this.slot);
+  findItems(id: RequestId): readonly BuyItem[] | null {
+    return this.requests.findItems(id, this.slot);
   }
 
   private execute(slot: Slot, value: Value): readonly CommandResult[] {
     invariant((slot === 1) === (value.kind === 'founding'), `a ${value.kind} in slot ${slot}: slot 1, and no other, founds the site`);
     const before = value.kind === 'batch' ? undefined : this.membership.at(-1);
-    const membership = membershipOf(slot, value, before === undefined ? null : { ...before, from: governsFrom(before) });
+    const membership = toMembershipEntry(slot, value, before === undefined ? null : { ...before, from: governsFrom(before) });
     if (membership !== null) this.membership.push(membership);
     switch (value.kind) {
       case 'founding':
@@ -315,18 +315,18 @@ export class Tickets implements State {
   /** A repeated request gets the first answer and changes nothing. A request too old to be known is refused. */
   private once(slot: Slot, index: number, command: Command): CommandResult {
     // Their repeats change nothing, and they must not expire: a kiosk may be cut off for days.
-    if (command.op === 'lend' || command.op === 'settle') return this.carryOut(command, slot, index);
+    if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const known = this.requests.lookup(command, slot);
     if (known !== null) return { ...known, duplicate: true };
-    const result = this.isExpired(command) ? expired(command) : this.carryOut(command, slot, index);
+    const result = this.isExpired(command) ? expired(command) : this.applyCommand(command, slot, index);
     // A sale needs no second record: `lookup` finds it among the sales. `lent` is no answer.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
     return result;
   }
 
   /** The tables keep the log's time. The clock of the kiosk where the command was made may be wrong. */
-  private carryOut(command: Command, slot: Slot, index: number): CommandResult {
-    return meaningOf(command).apply(this, { ...command, at: this.time }, slot, index);
+  private applyCommand(command: Command, slot: Slot, index: number): CommandResult {
+    return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
   }
 
   /** The log's time never goes back, whatever the leaders' clocks say. */

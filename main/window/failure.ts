@@ -1,4 +1,4 @@
-import { englishOf, type Said } from '../../shared/i18n/messages';
+import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { keepLog, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { app } from './electron';
@@ -8,12 +8,12 @@ import type { FirstWindow } from './firstWindow';
 const TRY_AGAIN_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function tellFailure(first: FirstWindow, why: Said): Promise<void> {
+export async function tellFailure(first: FirstWindow, why: LocalizedMessage): Promise<void> {
   const { window, ipc, folder } = first;
-  const sentence = englishOf(why);
-  if (sentence !== first.failure) {
+  const message = toEnglish(why);
+  if (message !== first.failure) {
     keepLog(new LogFile(folder));
-    log(`the kiosk can't start; trying again every ${TRY_AGAIN_MS / 1_000} s: ${sentence}`);
+    log(`the kiosk can't start; trying again every ${TRY_AGAIN_MS / 1_000} s: ${message}`);
   }
   ipc.serve(async () => ({ ok: false, error: why }));
   if (first.failure === null) {
@@ -23,7 +23,7 @@ export async function tellFailure(first: FirstWindow, why: Said): Promise<void> 
       if (first.failure !== null) app.exit(0);
     });
   }
-  first.failure = sentence;
+  first.failure = message;
   first.mayClose = true;
   await new Promise((resolve) => setTimeout(resolve, TRY_AGAIN_MS));
 }

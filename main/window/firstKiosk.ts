@@ -23,7 +23,7 @@ export function toolWords(words: readonly string[]): readonly string[] | null {
   return at === -1 ? null : words.slice(at + 1);
 }
 
-export function titleOf(kiosk: KioskId, name: string, site: string): string {
+export function windowTitle(kiosk: KioskId, name: string, site: string): string {
   return `Kiosk ${kiosk} · ${name} · ${site}`;
 }
 
@@ -49,7 +49,7 @@ function known(kiosk: KioskId, sitePath: string, dataPath: string | null, locked
   if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
   const own: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
   if (!isObject(own) || typeof own.name !== 'string') return null;
-  return { folder: dataPath ?? dataFolder(site, kiosk), title: titleOf(kiosk, own.name, site), locked };
+  return { folder: dataPath ?? dataFolder(site, kiosk), title: windowTitle(kiosk, own.name, site), locked };
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {

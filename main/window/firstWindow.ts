@@ -26,8 +26,8 @@ export interface FirstWindow {
 }
 
 /** Ends with a message on stderr. A dialog would wait for somebody at the screen and ignore signals meanwhile. */
-export function refuse(sentence: string): void {
-  process.stderr.write(`${sentence}\n`);
+export function refuse(message: string): void {
+  process.stderr.write(`${message}\n`);
   endLog();
   app.exit(1);
 }

@@ -20,7 +20,7 @@ import { SystemSpooler } from './print/systemSpooler';
 import { watchSleep } from './sleep';
 import { watchKioskThread } from './threadWatchdog';
 
-function modeOf(installed: Installation | null): WindowMode {
+function windowMode(installed: Installation | null): WindowMode {
   if (installed?.kioskMode === true) return 'counter';
   return process.argv.includes('--demo') ? 'demo' : 'plain';
 }
@@ -28,7 +28,7 @@ function modeOf(installed: Installation | null): WindowMode {
 /** Starts the kiosk on the command line, or the installed one, in the worker thread. @param opened its window, if it is already open */
 export async function runKiosk(worker: Worker, words: readonly string[], opened: FirstWindow | null): Promise<void> {
   const read = readKioskArguments(words);
-  if (!read.ok && (read.unnamed === null || !isInstalled())) return refuse(read.sentence);
+  if (!read.ok && (read.unnamed === null || !isInstalled())) return refuse(read.message);
   const found = read.ok
     ? { args: read.value, installation: null }
     : await (await import('./setup/machineSetup')).findInstalledKiosk(words, read.unnamed!);
@@ -36,7 +36,7 @@ export async function runKiosk(worker: Worker, words: readonly string[], opened:
   let first = opened;
   if (first === null) {
     const known = await (await import('./setup/machineSetup')).knownWithCare(found.args, found.installation);
-    if (!known.ok) return refuse(known.sentence);
+    if (!known.ok) return refuse(known.message);
     first = await openWindow(known.value);
   }
   if (first !== null) await startInWorker(worker, found.args, found.installation, first);
@@ -48,7 +48,7 @@ export async function runKiosk(worker: Worker, words: readonly string[], opened:
  */
 async function startInWorker(worker: Worker, args: KioskArguments, installed: Installation | null, first: FirstWindow): Promise<void> {
   const { window, ipc } = first;
-  const mode = modeOf(installed);
+  const mode = windowMode(installed);
   let { rejoin } = args;
   /** The page shows no view of an attempt that follows a failed one. */
   const isShown = () => first.failure === null;
@@ -93,7 +93,7 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
   let started = await start();
   while (!started.ok) {
-    if (installed === null && started.said.code !== 'file_failed') return refuse(started.sentence);
+    if (installed === null && started.said.code !== 'file_failed') return refuse(started.message);
     await tellFailure(first, started.said);
     started = await start();
   }

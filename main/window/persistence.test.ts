@@ -20,7 +20,7 @@ afterEach(async () => {
 });
 
 async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
-  const store = await Store.open({ folder: path.join(root, 'data'), witnesses: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
+  const store = await Store.open({ folder: path.join(root, 'data'), marksFolder: path.join(root, 'state'), kiosk: 1, uid: 'uid00000' });
   return use(store).finally(() => store.close());
 }
 const records = () => new Records(root, expect.unreachable);

@@ -25,10 +25,10 @@ beforeEach(() => {
 describe('the lockdown', () => {
   it('grants no permission and no device', () => {
     const handlers = lockedSession();
-    const answers: unknown[] = [];
-    handlers.setPermissionRequestHandler!(null, 'media', (answer: unknown) => answers.push(answer));
-    answers.push(handlers.setPermissionCheckHandler!(null, 'media'), handlers.setDevicePermissionHandler!({ deviceType: 'usb' }));
-    expect(answers).toEqual([false, false, false]);
+    const responses: unknown[] = [];
+    handlers.setPermissionRequestHandler!(null, 'media', (response: unknown) => responses.push(response));
+    responses.push(handlers.setPermissionCheckHandler!(null, 'media'), handlers.setDevicePermissionHandler!({ deviceType: 'usb' }));
+    expect(responses).toEqual([false, false, false]);
   });
 
   it('stops all navigation, in every page', () => {

@@ -18,7 +18,7 @@ beforeAll(async () => {
   const quiet = { out: () => {}, error: () => {} };
   expect(await runSite(['create', made, '--site', 'arena', '--kiosks', '1', '--members', '1'], quiet)).toBe(0);
   const contents = await gatherProvisioning(made, 1);
-  if (!contents.ok) throw new Error(contents.sentence);
+  if (!contents.ok) throw new Error(contents.message);
   await install(contents.value, { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false }, home);
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
@@ -65,7 +65,7 @@ describe("the operator's programs of an installed kiosk", () => {
     const quiet = { out: () => {}, error: () => {} };
     expect(await runSite(['renew', made], quiet)).toBe(0);
     const written = await writeProvisioning(made, path.join(root, 'stick'), 1);
-    if (!written.ok) throw new Error(written.sentence);
+    if (!written.ok) throw new Error(written.message);
     const { file, code } = written.value[0]!;
     const codeFile = path.join(root, 'stick-code');
     await writeFile(codeFile, `${code}\n`);

@@ -99,12 +99,12 @@ async function provision(args: readonly string[], home?: string): Promise<number
   const [file, ...choices] = args;
   const order = file === undefined || file.startsWith('-') ? null : await findUnattended(['--provision', file, ...choices]);
   if (order === null || !order.ok || order.value === null) {
-    OUTPUT.error(`${order?.ok === false ? order.sentence : PROVISION_HELP}\n`);
+    OUTPUT.error(`${order?.ok === false ? order.message : PROVISION_HELP}\n`);
     return USAGE_ERROR;
   }
   const installed = await installUnattended(order.value, home);
   if (installed.ok) OUTPUT.out(`this machine is kiosk ${installed.value.kiosk} of site ${installed.value.site}\n`);
-  else OUTPUT.error(`${installed.sentence}\n`);
+  else OUTPUT.error(`${installed.message}\n`);
   return installed.ok ? DONE : NOT_DONE;
 }
 

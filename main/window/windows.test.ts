@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../shared/api/ipc';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
 import { openWindow } from './firstWindow';
 import { setupMenu } from './menu';
@@ -27,7 +27,7 @@ vi.mock('node:fs', async (original) => ({
 }));
 
 const KIOSK = { folder: '/data/kiosk-1', title: 'Kiosk 1', locked: false };
-const REFUSED = { ok: false, error: said('foreign_page') };
+const REFUSED = { ok: false, error: localized('foreign_page') };
 type AssistantRequest = keyof typeof ASSISTANT_CASES;
 
 beforeEach(() => {

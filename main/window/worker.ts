@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { chosenPrinter, isOnItsWay } from '../../shared/api/printing';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
-import { told } from '../../shared/i18n/messages';
+import { appError } from '../../shared/i18n/messages';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { limitShutdown } from '../kiosk/failStop';
 import { VIEW_MS } from '../kiosk/timing';
@@ -16,7 +16,7 @@ import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
 import { Publisher } from './ipc/publisher';
 import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './ipc/threads';
-import { pageParts, setupPrinting, systemPrinting } from './print/printing';
+import { pageDeps, setupPrinting, systemPrinting } from './print/printing';
 
 /** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
 
@@ -112,7 +112,7 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
   const queue = setupPrinting(printing);
   kiosk.leaveAfter((limitMs) => queue.finish(limitMs));
   kiosk.printWith((sale, tickets) => {
-    const clerk = kiosk.service.view().desk.clerk?.id ?? OPERATOR;
+    const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ sale, clerk, tickets, ...queue.view().choice });
   });
   queue.subscribe((view) => kiosk.tellPrinter(chosenPrinter(view)));
@@ -128,7 +128,7 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
       warmPrintPage: main.warmPrintPage,
       printWindowToPdf: () => main.printWindowToPdf().catch(throwPdfFailed),
     },
-    pages: () => pageParts(printing),
+    pages: () => pageDeps(printing),
     mode,
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
@@ -155,5 +155,5 @@ function publishQueue(queue: PrintQueue): void {
 
 /** The main thread has logged the cause. */
 function throwPdfFailed(): never {
-  throw told('pdf_failed');
+  throw appError('pdf_failed');
 }

@@ -4,9 +4,9 @@ import type { KioskRoutes } from '../../main/requests/routes';
 import type { AssistantRoutes } from '../../main/window/setup/firstStart';
 import type { Bridge, RouteArgument, RouteResult } from '../../shared/api/ipc';
 import type { PageRequest } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { Approval } from '../../shared/api/session';
-import { saidOf, Told, wordsOf } from '../../shared/i18n/messages';
+import { AppError, describeError, toMessageFields } from '../../shared/i18n/messages';
 
 declare global {
   interface Window {
@@ -28,7 +28,7 @@ export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] 
  */
 export async function call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
   const reply = await window.kiosk.call(route, argument);
-  if (!reply.ok) throw new Told(reply.error);
+  if (!reply.ok) throw new AppError(reply.error);
   return reply.value as Result<N>;
 }
 
@@ -38,7 +38,7 @@ export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>)
 }
 
 /** Sends a request, with or without a manager's PIN. Never throws: an error becomes a refusal. */
-export function send(request: PageRequest, approval?: Approval): Promise<Answer> {
+export function send(request: PageRequest, approval?: Approval): Promise<Response> {
   const response = approval === undefined ? call('execute', request) : call('approve', { request, approval });
-  return response.catch((error: unknown) => ({ ok: false, op: request.op, reason: 'faulty', ...wordsOf(saidOf(error)) }));
+  return response.catch((error: unknown) => ({ ok: false, op: request.op, reason: 'faulty', ...toMessageFields(describeError(error)) }));
 }

@@ -68,7 +68,7 @@ export function windowMode(): WindowMode {
 }
 
 /** Changes whenever somebody else uses the window, or the clerk's permissions change. */
-export function sessionKey({ desk: { state, clerk } }: KioskView): string {
+export function sessionKey({ session: { state, clerk } }: KioskView): string {
   return [state, clerk?.id, clerk?.permissions].join();
 }
 

@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
 import { type ActionView, DELAYED_MS } from '../../shared/api/actions';
 import type { ChangingRequest, PageRequest } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
 import { ApprovalDialog } from '../features/Approval';
 import { messages } from '../messages';
@@ -82,7 +82,7 @@ export interface Action {
    * Sends a change, with a manager's PIN if it needs one. Resolves with the final response, which the caller must show. Resolves with
    * null if there is nothing to show: it was a double tap, nobody approved it, or it was detached.
    */
-  run(request: ChangingRequest): Promise<Answer | null>;
+  run(request: ChangingRequest): Promise<Response | null>;
   /** Stops waiting for delayed requests. They go on, and their outcomes appear under Messages. Unmounting does the same. */
   detach(): void;
   readonly busy: boolean;
@@ -108,7 +108,7 @@ export function useAction(onDetach?: () => void): Action {
   const [asking, setAsking] = useState<{
     request: PageRequest & { id: string };
     needs: Permission;
-    onEnd: (response: Answer | null) => void;
+    onEnd: (response: Response | null) => void;
   } | null>(null);
   const own = useSyncExternalStore(subscribe, () => watches).filter((watch) => watch.owner === owner);
   const late = useDelayed().filter(({ command }) => own.some(({ id }) => id === command.requestId));
@@ -129,7 +129,7 @@ export function useAction(onDetach?: () => void): Action {
     const began = performance.now();
     const first = await send(request);
     const needs = first.ok ? undefined : first.needs;
-    const response = needs === undefined ? first : await new Promise<Answer | null>((onEnd) => setAsking({ request, needs, onEnd }));
+    const response = needs === undefined ? first : await new Promise<Response | null>((onEnd) => setAsking({ request, needs, onEnd }));
     setAsking((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;

@@ -3,7 +3,7 @@ import { type DragEvent, useState } from 'react';
 import type { AssistantState, FoundFile } from '../../shared/api/assistant';
 import { call } from '../api/call';
 import { messages } from '../messages';
-import { type Fault, FaultLine, faultOf } from '../ui/Fault';
+import { errorToFault, type Fault, FaultLine } from '../ui/Fault';
 
 interface FileStepProps {
   readonly state: AssistantState | null;
@@ -16,7 +16,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
   const [over, setOver] = useState(false);
   const take = (reply: Promise<FoundFile | null>) => {
     setError(null);
-    reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(faultOf(why)));
+    reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(errorToFault(why)));
   };
   const read = (text: string) => take(call('read', text));
   const drop = (event: DragEvent) => {

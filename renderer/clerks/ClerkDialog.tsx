@@ -4,7 +4,7 @@ import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { useAction } from '../api/useAction';
-import { slugOf } from '../features/slug';
+import { makeSlug } from '../features/slug';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -35,10 +35,10 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
     event.preventDefault();
     if (!ready) return;
     const title = name.trim();
-    const taken = [...view.desk.clerks.map(({ id }) => id), 'operator'];
+    const taken = [...view.session.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
       clerk === null
-        ? { kind: 'add', target: slugOf(title, taken, 'clerk'), name: title, permissions, pin }
+        ? { kind: 'add', target: makeSlug(title, taken, 'clerk'), name: title, permissions, pin }
         : {
             kind: 'change',
             target: clerk.id,

@@ -20,14 +20,14 @@ export function ClerksScreen({ view }: { view: KioskView }) {
           </button>
         </div>
       </div>
-      {view.desk.clerks.length === 0 && (
+      {view.session.clerks.length === 0 && (
         <div className="empty">
           <h3>{messages.clerks.none}</h3>
           <p>{messages.setUp.text}</p>
         </div>
       )}
       <ul className="clerk-cards">
-        {view.desk.clerks.map((clerk) => (
+        {view.session.clerks.map((clerk) => (
           <li
             key={clerk.id}
             className={`card clerk-card ${clerk.active ? '' : 'card-quiet'}`}
@@ -52,7 +52,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
         ))}
       </ul>
       {editing !== null && (
-        <ClerkDialog clerk={view.desk.clerks.find(({ id }) => id === editing.id) ?? null} view={view} onClose={() => setEditing(null)} />
+        <ClerkDialog clerk={view.session.clerks.find(({ id }) => id === editing.id) ?? null} view={view} onClose={() => setEditing(null)} />
       )}
     </div>
   );

@@ -35,7 +35,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
     // On an empty line, Tab moves to the next control as usual.
     if (event.key === 'Tab' && !event.shiftKey && line.text.trim() !== '') {
       event.preventDefault();
-      const completion = complete(line.text, vocabularyOf(view));
+      const completion = complete(line.text, buildVocabulary(view));
       if (completion !== null) setLine(typedOn(line, completion.line));
       setChoices(completion?.choices ?? []);
       return;
@@ -93,7 +93,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
 }
 
 /** Words of this site to complete a line with. */
-function vocabularyOf({ events, kiosks, desk }: KioskView): Vocabulary {
+function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
   const ids = events.map(({ id }) => id);
   const tickets = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);
   const members = kiosks.map(({ id }) => String(id));
@@ -105,7 +105,7 @@ function vocabularyOf({ events, kiosks, desk }: KioskView): Vocabulary {
       change: ['add', 'remove', 'readmit', 'leader', 'address', ...members],
       add_kiosk: members,
       event: ['create', 'open', 'close', 'cancel', 'change', ...ids],
-      clerk: ['add', 'change', 'disable', 'enable', ...desk.clerks.map(({ id }) => id)],
+      clerk: ['add', 'change', 'disable', 'enable', ...session.clerks.map(({ id }) => id)],
       shift: ['open', 'close', 'in', 'out'],
     },
     // Only the command-line client can do this.

@@ -2,7 +2,7 @@ import { useCallback, useRef, useState } from 'react';
 import { call } from '../api/call';
 import { acknowledge } from '../api/useAction';
 import { useEffect } from '../ui/effects';
-import { faultOf } from '../ui/Fault';
+import { errorToFault } from '../ui/Fault';
 
 /** Most outputs on the screen. */
 const OUTPUTS_MAX = 200;
@@ -43,7 +43,7 @@ export function useConsole(visible: boolean): ConsoleLog {
         // Otherwise the outcome appears under Messages.
         if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
       },
-      (error: unknown) => end(faultOf(error).words(), false),
+      (error: unknown) => end(errorToFault(error).words(), false),
     );
   }, []);
   return { entries, run };

@@ -11,7 +11,7 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { FaultLine, slip } from '../ui/Fault';
 import { decimalComma } from '../ui/format';
 import { toast } from '../ui/Toast';
-import { actionOf, CATEGORIES_MAX, type CategoryForm, type EventForm, formOf, newFormLike, type TIMES } from './eventForm';
+import { CATEGORIES_MAX, type CategoryForm, type EventForm, newFormLike, type TIMES, toEventAction, toEventForm } from './eventForm';
 
 interface EventDialogProps {
   /** Null for a new event. The caller keeps it up to date. */
@@ -27,9 +27,9 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const { timeZone, currency } = view.site;
   /** The fields that were edited. All others follow the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
-    event === null ? newFormLike(formOf(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma())) : {},
+    event === null ? newFormLike(toEventForm(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma())) : {},
   );
-  const saved = formOf(event, view.site, decimalComma());
+  const saved = toEventForm(event, view.site, decimalComma());
   const form = { ...saved, ...edits };
   const prices = JSON.stringify(saved.categories);
   /** The saved prices at the time when the manager began to edit them. */
@@ -49,7 +49,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
 
   const submit = async (submitted: FormEvent) => {
     submitted.preventDefault();
-    const result = actionOf(
+    const result = toEventAction(
       form,
       event,
       view.events.map(({ id }) => id),

@@ -3,11 +3,11 @@ import { useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
-import { byDate, isOver, type Phase, phaseOf } from '../../shared/domain/eventTimes';
+import { byDate, eventPhase, isOver, type Phase } from '../../shared/domain/eventTimes';
 import { heldIn } from '../../shared/domain/holds';
 import { useAction } from '../api/useAction';
 import { useNow } from '../api/useNow';
-import { stockOf } from '../features/stock';
+import { stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalFault } from '../ui/Fault';
@@ -36,7 +36,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
       <EventCard
         key={event.id}
         event={event}
-        phase={phaseOf(event, now)}
+        phase={eventPhase(event, now)}
         view={view}
         onEdit={() => setEditing(event)}
         onClose={() => setEnding({ kind: 'close', event })}
@@ -125,7 +125,7 @@ interface EventCardProps {
 }
 
 function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: EventCardProps) {
-  const stock = stockOf(event);
+  const stock = stockLevel(event);
   return (
     <li className={`card event-card ${stock === 'closed' ? 'card-quiet' : ''}`} data-testid={`event-${event.id}`} data-open={event.open}>
       <header>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/api/responses';
 import { eventActionSchema } from '../../shared/commands/event';
-import { actionOf, type EventForm, formOf } from './eventForm';
+import { type EventForm, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
 const event: EventState = {
@@ -17,15 +17,15 @@ const event: EventState = {
     { id: 'child', name: 'Child', price: 0 },
   ],
 };
-const form = formOf(event, SITE, false);
-const change = (part: Partial<EventForm>) => actionOf({ ...form, ...part }, event, ['match'], SITE);
+const form = toEventForm(event, SITE, false);
+const change = (part: Partial<EventForm>) => toEventAction({ ...form, ...part }, event, ['match'], SITE);
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
-    const price = (currency: string, comma: boolean) => formOf(event, { ...SITE, currency }, comma).categories[0]!.price;
+    const price = (currency: string, comma: boolean) => toEventForm(event, { ...SITE, currency }, comma).categories[0]!.price;
     expect([price('USD', false), price('EUR', true), price('JPY', false), price('KWD', true)]).toEqual(['12.00', '12,00', '1200', '1,200']);
     const typed = (text: string, currency: string) =>
-      actionOf({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
+      toEventAction({ ...form, categories: [{ ...form.categories[0]!, price: text }] }, event, ['match'], { ...SITE, currency });
     expect(typed('1500', 'JPY')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
     expect(typed('1.5', 'KWD')).toMatchObject({ action: { categories: [{ price: 1_500 }] } });
     for (const [text, currency] of [
@@ -39,8 +39,8 @@ describe('the form of an event', () => {
   it('names the number to keep only if it changes, because older kiosks don’t know it', () => {
     expect(change({ keep: '0' })).toEqual({ ok: true, action: null });
     expect(change({ keep: ' 10 ' })).toMatchObject({ action: { keep: 10 } });
-    expect(actionOf(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });
-    expect(actionOf({ ...form, keep: '0' }, null, [], SITE)).not.toHaveProperty('action.event.keep');
+    expect(toEventAction(form, { ...event, keep: 10 }, [], SITE)).toMatchObject({ action: { keep: 0 } });
+    expect(toEventAction({ ...form, keep: '0' }, null, [], SITE)).not.toHaveProperty('action.event.keep');
     for (const keep of ['-1', '1.5', 'ten', '501']) expect(change({ keep })).toEqual({ ok: false, mistake: 'keep' });
   });
 
@@ -51,7 +51,7 @@ describe('the form of an event', () => {
     });
     expect(change({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, mistake: 'quota' });
     const limited = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
-    expect(actionOf(formOf(limited, SITE, false), limited, [], SITE)).toEqual({ ok: true, action: null });
+    expect(toEventAction(toEventForm(limited, SITE, false), limited, [], SITE)).toEqual({ ok: true, action: null });
   });
 
   it('only sends what was changed', () => {
@@ -82,7 +82,7 @@ describe('the form of an event', () => {
   });
 
   it('creates a valid new event', () => {
-    const made = actionOf(
+    const made = toEventAction(
       { ...form, name: 'Grand Final', categories: [{ id: null, key: 0, name: 'Everybody', price: '0', quota: '' }] },
       null,
       ['grand-final'],

@@ -3,9 +3,9 @@ import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/domain/day';
 import type { EventTimes } from '../../shared/domain/eventTimes';
-import { centsOf, plainMoney } from '../../shared/domain/money';
+import { parseMoney, plainMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';
-import { slugOf } from '../features/slug';
+import { makeSlug } from '../features/slug';
 
 /** The fields of the form, as typed. */
 export interface EventForm {
@@ -47,7 +47,7 @@ function priceText(cents: number, currency: string, comma: boolean): string {
   return comma ? text.replace('.', ',') : text;
 }
 
-export function formOf(event: EventState | null, { timeZone, currency }: FormSite, comma: boolean): EventForm {
+export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, comma: boolean): EventForm {
   const time = (at: string | undefined) => (at === undefined ? '' : localInput(at, timeZone));
   const times = { starts: time(event?.starts), ends: time(event?.ends), salesEnd: time(event?.salesEnd) };
   if (event === null)
@@ -90,7 +90,7 @@ export function newFormLike(other: EventForm): EventForm {
 export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormMistake };
 
 /** The command for the log; null if nothing was changed. */
-export function actionOf(
+export function toEventAction(
   form: EventForm,
   event: EventState | null,
   taken: readonly string[],
@@ -107,7 +107,7 @@ export function actionOf(
   if (form.categories.length === 0 || form.categories.length > CATEGORIES_MAX) return { ok: false, mistake: 'categories' };
   const categories: CategorySpec[] = [];
   for (const category of form.categories) {
-    const price = centsOf(category.price, currency);
+    const price = parseMoney(category.price, currency);
     const title = category.name.trim();
     if (title === '') return { ok: false, mistake: 'category_name' };
     if (categories.some((other) => other.name === title)) return { ok: false, mistake: 'category_twice' };
@@ -118,7 +118,7 @@ export function actionOf(
     // An old id would bring back a retired category under another name.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
     categories.push({
-      id: category.id ?? slugOf(title, ids, 'category'),
+      id: category.id ?? makeSlug(title, ids, 'category'),
       name: title,
       price,
       ...(quota === '' ? {} : { quota: Number(quota) }),
@@ -128,7 +128,7 @@ export function actionOf(
   const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : isoAtSite(form[time], timeZone)]));
   if (event === null) {
     const made = {
-      id: slugOf(name, taken, 'event'),
+      id: makeSlug(name, taken, 'event'),
       name,
       capacity,
       categories,

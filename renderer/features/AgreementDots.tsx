@@ -1,7 +1,7 @@
 import type { KioskOnScreen } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { messages } from '../messages';
-import { agreementOf, isMember } from './standing';
+import { isMember, replicationState } from './standing';
 
 interface AgreementDotsProps {
   readonly kiosks: readonly KioskOnScreen[];
@@ -14,7 +14,7 @@ interface AgreementDotsProps {
 export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {
   const dots = kiosks
     .filter(isMember)
-    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : agreementOf(kiosk, slot) }));
+    .map((kiosk) => ({ id: kiosk.id, agreement: agreed.includes(kiosk.id) ? 'has' : replicationState(kiosk, slot) }));
   const text = messages.kiosks.agreed(dots.filter(({ agreement }) => agreement === 'has').length, dots.length);
   return (
     <span className="agreement" role="img" aria-live="off" aria-label={text} title={text}>

@@ -1,6 +1,6 @@
 import { type FormEvent, useRef, useState } from 'react';
 import type { PageRequest } from '../../shared/api/requests';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
 import { send } from '../api/call';
 import { useRoute } from '../api/queries';
@@ -16,12 +16,12 @@ interface ApprovalDialogProps {
   /** Default: the text for a clerk without permission. */
   readonly words?: { readonly title: string; readonly text: string; readonly allow: string };
   /** The answer, or null if nobody approved it. */
-  readonly onEnd: (answer: Answer | null) => void;
+  readonly onEnd: (response: Response | null) => void;
 }
 
 /** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
 export function ApprovalDialog({ request, needs, words = messages.approval, onEnd }: ApprovalDialogProps) {
-  const approvers = useRoute('view').data!.desk.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
+  const approvers = useRoute('view').data!.session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
   const [chosen, setChosen] = useState('');
   const clerk = (approvers.find(({ id }) => id === chosen) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
@@ -37,12 +37,12 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
     event.preventDefault();
     setBusy(true);
     setSaid(null);
-    const answer = await send(request, { clerk, pin });
+    const response = await send(request, { clerk, pin });
     setBusy(false);
     setPin('');
-    if (!closed.current && !answer.ok && (answer.reason === 'wrong_pin' || answer.reason === 'not_permitted'))
-      setSaid(refusalFault(answer));
-    else onEnd(answer);
+    if (!closed.current && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
+      setSaid(refusalFault(response));
+    else onEnd(response);
   };
   return (
     <Dialog title={words.title} onClose={close}>

@@ -8,7 +8,7 @@ import { FaultLine } from '../ui/Fault';
 import { money } from '../ui/format';
 import { toast } from '../ui/Toast';
 import { NetworkDialog } from './NetworkDialog';
-import { isAlone } from './offline';
+import { isOffline } from './offline';
 
 export type Step = 'open' | 'in' | 'out';
 
@@ -35,7 +35,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     onDone();
     if (moves) toast(messages.shift.moved[step](money(cents, view.site.currency)));
   };
-  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={words.title} onClose={onClose} />;
+  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.text}</p>

@@ -2,7 +2,7 @@ import { FileDown, FileSpreadsheet, type LucideIcon } from 'lucide-react';
 import type { ExportQuery } from '../../shared/api/reports';
 import { call } from '../api/call';
 import { messages } from '../messages';
-import { faultOf } from '../ui/Fault';
+import { errorToFault } from '../ui/Fault';
 import { toast } from '../ui/Toast';
 
 /** Writes a CSV file to the export folder. */
@@ -19,7 +19,7 @@ export function PdfButton({ name }: { name: string }) {
 
 function ExportButton({ icon: Icon, label, save }: { icon: LucideIcon; label: string; save: () => Promise<void> }) {
   return (
-    <button type="button" className="button not-printed" onClick={() => void save().catch((error: unknown) => toast(faultOf(error)))}>
+    <button type="button" className="button not-printed" onClick={() => void save().catch((error: unknown) => toast(errorToFault(error)))}>
       <Icon aria-hidden="true" />
       {label}
     </button>

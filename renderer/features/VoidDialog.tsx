@@ -1,16 +1,16 @@
 import { type FormEvent, useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { MAX_REASON_LETTERS } from '../../shared/constants';
-import { refundOf } from '../../shared/domain/takings';
-import { said } from '../../shared/i18n/messages';
+import { computeRefund } from '../../shared/domain/takings';
+import { localized } from '../../shared/i18n/messages';
 import { useAction } from '../api/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine, faultOfSaid } from '../ui/Fault';
+import { FaultLine, messageToFault } from '../ui/Fault';
 import { money } from '../ui/format';
 import { toast } from '../ui/Toast';
 import { NetworkDialog } from './NetworkDialog';
-import { isAlone } from './offline';
+import { isOffline } from './offline';
 import { severalEvents } from './orderText';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
@@ -51,7 +51,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
   const chosen = tickets.filter(({ key }) => !kept.has(key));
   const total = chosen.reduce((sum, { price }) => sum + price, 0);
   const left = tickets.reduce((sum, { price }) => sum + price, 0);
-  const { cash, card } = refundOf(sale.payment, left, left - total, view.site.currency);
+  const { cash, card } = computeRefund(sale.payment, left, left - total, view.site.currency);
   const used = chosen.filter((ticket) => ticket.used).length;
   const ready = reason.trim() !== '' && chosen.length > 0;
   const terms = `${sale.payment.kind} ${left}`;
@@ -61,8 +61,8 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
     if (!ready || busy) return;
     setKnownTerms(terms);
     // The dialog follows the log, but the clerk may have counted out the old amount already.
-    if (terms !== knownTerms && fault?.code !== 'refund_changed') return setFault(faultOfSaid(said('refund_changed', sale.sale)));
-    const answer = await run({
+    if (terms !== knownTerms && fault?.code !== 'refund_changed') return setFault(messageToFault(localized('refund_changed', sale.sale)));
+    const response = await run({
       op: 'void',
       sale: sale.sale,
       reason: reason.trim(),
@@ -71,11 +71,11 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
       ...(used > 0 ? { manager: true } : {}),
       expects: { cash, card },
     });
-    if (!answer?.ok) return;
+    if (!response?.ok) return;
     onClose();
     toast(refundedText(cash, card, view.site.currency));
   };
-  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
+  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <p>
@@ -100,7 +100,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
           <span>{messages.voiding.words}</span>
           <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
         </label>
-        <FaultLine fault={fault ?? (tickets.length === 0 && !busy ? faultOfSaid(said('already_void', sale.sale)) : null)} />
+        <FaultLine fault={fault ?? (tickets.length === 0 && !busy ? messageToFault(localized('already_void', sale.sale)) : null)} />
       </form>
       <DialogActions close={messages.voiding.keep} onClose={onClose}>
         <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>

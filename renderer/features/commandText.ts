@@ -2,7 +2,7 @@ import type { CommandView } from '../../shared/api/actions';
 import type { EventState, LoggedAction, LoggedCommand } from '../../shared/api/responses';
 import type { Numbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
-import { saidOfNote } from '../../shared/i18n/reserveText';
+import { describeNote } from '../../shared/i18n/reserveText';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { type Language, language, messages } from '../messages';
 import { fullDate, money } from '../ui/format';
@@ -162,7 +162,7 @@ function reportText({ result }: LoggedCommand, terms: SiteTerms): string {
       ? `${saleText(sales[0]!.sale)} ${translated({ en: 'reported', de: 'gemeldet' })}`
       : translated({ en: `${sales.length || 'no'} sales reported`, de: `${sales.length || 'keine'} Verkäufe gemeldet` }),
     restText(result, terms),
-    ...notes.map((note) => messages.said(saidOfNote(note))),
+    ...notes.map((note) => messages.said(describeNote(note))),
   );
 }
 

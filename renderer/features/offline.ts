@@ -1,21 +1,21 @@
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { salesEndOf } from '../../shared/domain/eventTimes';
+import { salesEndTime } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/siteTime';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
 
 /** Whether this kiosk is cut off and sells from its reserve. Every kiosk starts without links, so its first second does not count. */
-export function isAlone({ reserve, connection }: Omit<View, 'events'>): boolean {
+export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolean {
   return reserve?.alone === true && connection !== 'starting';
 }
 
 /** The events as this kiosk can sell them. Alone, its reserve is the pool, and no log tells it that sales have ended. */
 export function eventsHere(view: View, now = siteTime()): readonly EventState[] {
-  if (!isAlone(view)) return view.events;
+  if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((left) => left.event === event.id)?.n ?? 0;
-    const end = event.reopened ? null : salesEndOf(event);
+    const end = event.reopened ? null : salesEndTime(event);
     return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: event.open && (end === null || now < end) };
   });
 }
@@ -26,16 +26,16 @@ export function leftHere(view: View): number {
 }
 
 /** Whether a kiosk may be selling from its reserve, as seen from this one. */
-export function mightBeAlone(view: KioskView, kiosk: number): boolean {
-  if (kiosk === view.kiosk.id) return isAlone(view);
+export function mightBeOffline(view: KioskView, kiosk: number): boolean {
+  if (kiosk === view.kiosk.id) return isOffline(view);
   const holds = view.reserves.some((reserve) => reserve.kiosk === kiosk && reserve.state === 'open');
   return holds && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
 }
 
 /** Tickets that count as left, but that this connected kiosk may not get back from their reserves. */
 export function ticketsAway(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
-  const holders = (view.connection === 'selling' && !isAlone(view) ? view.reserves : [])
-    .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeAlone(view, kiosk)))
+  const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
+    .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))
     .flatMap(({ kiosk, items }) => items.find((item) => item.event === event)?.tickets.map(() => kiosk) ?? []);
   return { n: holders.length, kiosks: [...new Set(holders)] };
 }

@@ -3,7 +3,7 @@ import { NAME_ID } from '../../shared/constants';
 const LETTERS_MAX = 40;
 
 /** Makes an id from a name: "Änne Müller" is `anne-muller`. Adds a number if the id is taken. */
-export function slugOf(name: string, taken: readonly string[], fallback: string): string {
+export function makeSlug(name: string, taken: readonly string[], fallback: string): string {
   const plain = name
     .normalize('NFKD')
     .replace(/[\u0300-\u036f]/g, '')

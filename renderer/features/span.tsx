@@ -1,4 +1,4 @@
-import { type Day, dateInput, dayOf, dayOn } from '../../shared/domain/day';
+import { type Day, dateInput, dayOn, dayRange } from '../../shared/domain/day';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 
@@ -18,10 +18,10 @@ export function spanChosen(span: Span, now: number, timeZone: string): SpanChoic
 }
 
 /** Start and end of the period; none for all time. An incomplete date matches nothing. */
-export function timeOf({ span, date }: SpanChoice, now: number, timeZone: string): Partial<Day> {
+export function resolveSpan({ span, date }: SpanChoice, now: number, timeZone: string): Partial<Day> {
   if (span === 'all') return {};
   if (span === 'day') return dayOn(date, timeZone) ?? { from: 0, to: 0 };
-  return dayOf(now, timeZone, span === 'today' ? 0 : 1);
+  return dayRange(now, timeZone, span === 'today' ? 0 : 1);
 }
 
 /** The selected day. */

@@ -12,7 +12,7 @@ export function isOnline({ chosen }: KioskOnScreen): boolean {
 }
 
 /** Whether a kiosk has the entry of this slot, by its own last message. */
-export function agreementOf({ chosen }: KioskOnScreen, slot: Slot): 'has' | 'behind' | 'away' {
+export function replicationState({ chosen }: KioskOnScreen, slot: Slot): 'has' | 'behind' | 'away' {
   if (chosen === null) return 'away';
   return chosen >= slot ? 'has' : 'behind';
 }

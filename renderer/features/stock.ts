@@ -8,14 +8,14 @@ const LOW_SHARE = 0.1;
 export type Stock = 'plenty' | 'low' | 'sold_out' | 'closed';
 
 /** The state of an event's pool for the clerk. */
-export function stockOf({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): Stock {
+export function stockLevel({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): Stock {
   if (!open) return 'closed';
   if (remaining === 0) return 'sold_out';
   return remaining < LOW_COUNT || remaining < capacity * LOW_SHARE ? 'low' : 'plenty';
 }
 
 export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'open'>): boolean {
-  const stock = stockOf(event);
+  const stock = stockLevel(event);
   return stock === 'plenty' || stock === 'low';
 }
 

@@ -3,7 +3,7 @@ import { lazy, Suspense, useRef, useState } from 'react';
 import { allows, PRINT_ACCESS } from '../../shared/api/access';
 import { isOnItsWay, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import { said } from '../../shared/i18n/messages';
+import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
@@ -25,7 +25,7 @@ import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
-import { FaultCode, faultOf, faultOfSaid, ThisKiosk } from '../ui/Fault';
+import { errorToFault, FaultCode, messageToFault, ThisKiosk } from '../ui/Fault';
 import { Toast, toast } from '../ui/Toast';
 import { DemoBar, firstScreen } from './DemoBar';
 import { Header } from './Header';
@@ -47,7 +47,7 @@ const RETRY_MS = 1_000;
 export function App() {
   useLanguage();
   const { data: view = null, failureReason } = useQuery({ ...routeQuery('view'), retry: true, retryDelay: RETRY_MS });
-  const error = failureReason && faultOf(failureReason);
+  const error = failureReason && errorToFault(failureReason);
   if (view !== null)
     return (
       <ThisKiosk.Provider value={view.kiosk.id}>
@@ -73,13 +73,13 @@ function Kiosk({ view }: { view: KioskView }) {
   const [{ lockMinutes }] = useSettings();
   const news = useNews(view);
   const reports = useReportNotices(view.reserve?.reported ?? null);
-  const till = useQuery({ ...routeQuery('till'), enabled: allows(view.desk, ['sell']) });
+  const till = useQuery({ ...routeQuery('till'), enabled: allows(view.session, ['sell']) });
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
-  useAutoLock(lockMinutes, view.desk.state === 'signed_in' && !view.desk.demo);
+  useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
   useTouchManners();
   return (
     <div className="frame">
-      {allows(view.desk, 'clerk') ? (
+      {allows(view.session, 'clerk') ? (
         !till.isLoading && (
           <Counter
             key={sessionKey(view)}
@@ -133,11 +133,11 @@ interface CounterProps {
 
 /** What a signed-in clerk sees. Sales and changes in progress are kept here while another screen is open. */
 function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterProps) {
-  const screens = screensFor(view.desk);
+  const screens = screensFor(view.session);
   const screen = screens.includes(wanted) ? wanted : screens[0];
-  const mayPrint = allows(view.desk, PRINT_ACCESS);
+  const mayPrint = allows(view.session, PRINT_ACCESS);
   const [printing, setPrinting] = useState<string | null>(null);
-  const onPrint = mayPrint ? setPrinting : () => toast(faultOfSaid(said('no_permission')));
+  const onPrint = mayPrint ? setPrinting : () => toast(messageToFault(localized('no_permission')));
   const [{ printsAtOnce }] = useSettings();
   const order = useOrder(eventsHere(view));
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
@@ -247,7 +247,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
           )}
           <Toast key={screen} />
         </main>
-        {view.desk.demo && screen !== undefined && screens.includes('kiosks') && (
+        {view.session.demo && screen !== undefined && screens.includes('kiosks') && (
           <DemoBar view={view} screen={screen} onScreen={setScreen} />
         )}
       </div>

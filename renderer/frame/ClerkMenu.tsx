@@ -13,24 +13,27 @@ interface ClerkMenuProps {
 }
 
 /** The menu of the signed-in clerk: drawer, lock, sign out, language and looks. */
-export function ClerkMenu({ view: { desk }, onShift, onSettings, onClose }: ClerkMenuProps) {
+export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
   const leave = (act: () => void) => () => {
     onClose();
     act();
   };
   return (
-    <Dialog title={desk.state === 'signed_in' && desk.clerk !== null ? desk.clerk.name : messages.clerkMenu.title} onClose={onClose}>
+    <Dialog
+      title={session.state === 'signed_in' && session.clerk !== null ? session.clerk.name : messages.clerkMenu.title}
+      onClose={onClose}
+    >
       <div className="menu">
-        {screensFor(desk).includes('shift') && (
+        {screensFor(session).includes('shift') && (
           <button type="button" className="menu-item" onClick={leave(onShift)}>
             <Banknote aria-hidden="true" />
             <span className="row-text">
               <strong>{messages.clerkMenu.toShift}</strong>
-              <span>{desk.shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(desk.shift.shift)}</span>
+              <span>{session.shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(session.shift.shift)}</span>
             </span>
           </button>
         )}
-        {desk.state === 'signed_in' && (
+        {session.state === 'signed_in' && (
           <>
             <button type="button" className="menu-item" onClick={leave(() => notify('lock'))}>
               <Lock aria-hidden="true" />

@@ -26,7 +26,7 @@ interface HeaderProps {
 /** Always visible: the kiosk, its messages, the clerk, and whether the kiosk can sell. */
 export function Header({ view, left, notices, onLook, onSetUp, onShift }: HeaderProps) {
   const [open, setOpen] = useState<'clerk' | 'settings' | null>(null);
-  const { clerk, state, shift } = view.desk;
+  const { clerk, state, shift } = view.session;
   const close = () => setOpen(null);
   const inside = state === 'signed_in' && clerk !== null;
   return (
@@ -69,7 +69,7 @@ export function Header({ view, left, notices, onLook, onSetUp, onShift }: Header
       {open === 'clerk' && inside && onShift && (
         <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />
       )}
-      {open === 'settings' && <SettingsDialog session={view.desk} onClose={close} />}
+      {open === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>
   );
 }

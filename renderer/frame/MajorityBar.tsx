@@ -1,9 +1,9 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Unplug } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import { AgreementDots } from '../features/AgreementDots';
-import { isAlone } from '../features/offline';
+import { isOffline } from '../features/offline';
 import { messages } from '../messages';
-import { standingOf } from '../sell/sellCheck';
+import { sellingStatus } from '../sell/sellCheck';
 
 const ICONS = {
   starting: PlugZap,
@@ -17,7 +17,7 @@ const ICONS = {
 
 /** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
 export function MajorityBar({ view, left }: { view: KioskView; left: number }) {
-  const standing = standingOf(view);
+  const standing = sellingStatus(view);
   const Icon = ICONS[standing];
   return (
     <div className={`majority majority-${standing}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
@@ -27,18 +27,18 @@ export function MajorityBar({ view, left }: { view: KioskView; left: number }) {
           {standing === 'alone' ? messages.reserve.cutOff(left) : messages.majority[standing]}
           {(standing === 'selling' || standing === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
-        <span className="majority-detail">{detailOf(view)}</span>
+        <span className="majority-detail">{detailText(view)}</span>
       </div>
     </div>
   );
 }
 
-function detailOf(view: KioskView): string {
+function detailText(view: KioskView): string {
   if (view.role === 'removed') return messages.majority.notMember;
   if (view.role === 'faulty') return messages.majority.startAgain;
   if (view.connection === 'starting') return messages.majority.connecting;
   const unreported = view.reserve?.unreported.length ?? 0;
-  if (isAlone(view) && unreported > 0) return messages.reserve.toReport(unreported);
+  if (isOffline(view) && unreported > 0) return messages.reserve.toReport(unreported);
   const leader = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
   return `${messages.majority.reached(view.reached, view.memberCount)} · ${leader}`;
 }

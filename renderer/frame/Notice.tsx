@@ -1,6 +1,6 @@
 import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { sentence } from '../ui/format';
+import { capitalize } from '../ui/format';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, loading: LoaderCircle } as const;
 
@@ -19,7 +19,7 @@ export function Notice({ kind, title, text = null, children }: NoticeProps) {
       <Icon aria-hidden="true" className="notice-icon" />
       <div role={kind === 'problem' ? 'alert' : 'status'}>
         <h1>{title}</h1>
-        <p>{text === null ? null : sentence(text)}</p>
+        <p>{text === null ? null : capitalize(text)}</p>
       </div>
       {children}
     </main>

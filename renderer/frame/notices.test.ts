@@ -20,7 +20,7 @@ it('puts the most important note first, and tells of a replaced sale only if the
 });
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {
-  const view = (alone: boolean) => ({ connection: 'cut_off', reserve: { alone } }) as KioskView;
+  const view = (offline: boolean) => ({ connection: 'cut_off', reserve: { alone: offline } }) as KioskView;
   const job = (sale: string, reason: PrintJobView['reason']) => ({ sale, reason }) as PrintJobView;
   const jobs = [job('5.1', 'no_majority'), job('5.1', 'no_majority'), job('6.1', 'no_majority'), job('4.1001', null)];
   expect(unprintableNotices(view(true), jobs)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);

@@ -1,13 +1,13 @@
 import type { PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { Note } from '../../shared/domain/reserves';
-import { saidOfNote } from '../../shared/i18n/reserveText';
+import { describeNote } from '../../shared/i18n/reserveText';
 import { worthTelling } from '../features/notes';
-import { isAlone, leftHere } from '../features/offline';
+import { isOffline, leftHere } from '../features/offline';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
-import { dayText, sentence } from '../ui/format';
+import { capitalize, dayText } from '../ui/format';
 
 /** A message in its fixed place at the top of the window. */
 export interface NoticeItem {
@@ -23,8 +23,8 @@ export interface NoticeItem {
 }
 
 /** The site has no clerks yet. */
-export function isNew({ desk, applied }: KioskView): boolean {
-  return desk.state === 'set_up' && applied > 0;
+export function isNew({ session, applied }: KioskView): boolean {
+  return session.state === 'set_up' && applied > 0;
 }
 
 /** Why this kiosk does not sell or vote, the most important reason first. @param onReadmit null if that is not possible now */
@@ -38,7 +38,7 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
   if (view.role === 'founding' && !starting) return [{ id: 'founding', kind: 'waiting', title: messages.state.founding, text: why }];
   if (view.role === 'removed') return [{ id: 'removed', kind: 'problem', title: messages.state.removed, text: why }];
   const notices: NoticeItem[] = [];
-  if (isAlone(view)) notices.push(aloneNotice(view));
+  if (isOffline(view)) notices.push(offlineNotice(view));
   else if (why !== null && !starting)
     notices.push({
       id: 'why',
@@ -73,7 +73,7 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
   return notices;
 }
 
-function aloneNotice(view: KioskView): NoticeItem {
+function offlineNotice(view: KioskView): NoticeItem {
   const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = leftHere(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
   // The cause may be something that the operator can correct.
@@ -83,7 +83,7 @@ function aloneNotice(view: KioskView): NoticeItem {
 /** A kiosk that sells alone prints on. The clerk must not miss the customers whose tickets it skips. */
 export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[]): readonly NoticeItem[] {
   const { size } = new Set(jobs.filter(({ reason }) => reason === 'no_majority').map(({ sale }) => sale));
-  if (size === 0 || !isAlone(view)) return [];
+  if (size === 0 || !isOffline(view)) return [];
   return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(size), text: messages.reserve.unprintableText }];
 }
 
@@ -95,7 +95,7 @@ export function notesText(notes: readonly Note[]): string {
     groups.set(cause, [...(groups.get(cause) ?? []), note]);
   }
   const sentences = [...groups.values()].map(([first, ...more]) => {
-    const text = sentence(messages.said(saidOfNote(first!)));
+    const text = capitalize(messages.said(describeNote(first!)));
     return more.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(more.length)}`;
   });
   return sentences.join(' ');
@@ -116,5 +116,5 @@ export function openNotices({ actions, unprinted, elsewhere }: OpenSales): reado
 
 /** The title and the text as sentences. */
 export function noticeText({ title, text }: NoticeItem): string {
-  return text == null ? title : `${title}. ${sentence(text)}`;
+  return text == null ? title : `${title}. ${capitalize(text)}`;
 }

@@ -1,6 +1,6 @@
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { dayOf } from '../../shared/domain/day';
+import { dayRange } from '../../shared/domain/day';
 import { isOnDay } from '../../shared/domain/gate';
 import { useNow } from '../api/useNow';
 import { ALL, eventOptions, Picker } from '../features/Picker';
@@ -13,7 +13,7 @@ const LOOK_MS = 60_000;
 /** The events that a gate lets in. */
 export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
   const now = useNow(LOOK_MS);
-  const today = dayOf(now, site.timeZone, 0);
+  const today = dayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
 

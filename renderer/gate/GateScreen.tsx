@@ -1,6 +1,6 @@
 import { ScanLine, Undo2 } from 'lucide-react';
 import { type FormEvent, useRef, useState } from 'react';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LETTERS_MAX } from '../../shared/constants';
@@ -16,7 +16,7 @@ import { clockTime } from '../ui/format';
 import { Segmented } from '../ui/Segmented';
 import { play } from '../ui/sound';
 import { GateEvents, useGateEvents } from './GateEvents';
-import { AnswerVerdict, isUndoable, titleOf, toneOf, Verdict } from './Verdict';
+import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 /** Number of earlier scans in the list. */
@@ -29,7 +29,7 @@ interface Scan {
   readonly key: number;
   readonly at: number;
   readonly code: string;
-  readonly answer: Answer;
+  readonly answer: Response;
 }
 
 /** The gate: admits one person per ticket and shows the result in large type. For a used ticket it shows when and where. */
@@ -55,16 +55,16 @@ export function GateScreen({ view }: { view: KioskView }) {
     if (code.trim() !== '') void scan(code.trim());
   };
   /** Scans are shown in the order in which they were made. A slow "Checked in" must not cover the next guest's refusal. */
-  const show = async (read: string, response: Promise<Answer | null>) => {
+  const show = async (read: string, outcome: Promise<Response | null>) => {
     const order = counter.current;
     order.begun += 1;
     const key = order.begun;
-    const answer = await response;
-    if (answer === null) return;
+    const response = await outcome;
+    if (response === null) return;
     order.shown = Math.max(order.shown, key);
-    const tone = toneOf(answer);
+    const tone = verdictTone(response);
     if (tone !== 'wait' && key === order.shown) play(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), code: read, answer }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
+    setScans((old) => [{ key, at: siteTime(), code: read, answer: response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
   };
   const scan = async (read: string) => {
     if (mode === 'verify') action.detach();
@@ -124,7 +124,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           ) : last === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
           ) : (
-            <AnswerVerdict answer={last.answer} view={view} />
+            <ResponseVerdict answer={last.answer} view={view} />
           )}
         </section>
         <section className="gate-earlier" aria-label={messages.gate.earlier}>
@@ -141,11 +141,11 @@ export function GateScreen({ view }: { view: KioskView }) {
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
-            {earlier.map(({ key, at, answer }) => (
-              <li key={key} className={`gate-row gate-row-${toneOf(answer)}`}>
+            {earlier.map(({ key, at, answer: response }) => (
+              <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
                 <span>
-                  {titleOf(answer)}
-                  {'number' in answer && ` · ${messages.result.numbers(String(answer.number))}`}
+                  {verdictTitle(response)}
+                  {'number' in response && ` · ${messages.result.numbers(String(response.number))}`}
                 </span>
                 <span className="gate-time">{clockTime(new Date(at), view.site.timeZone)}</span>
               </li>
@@ -167,9 +167,9 @@ function DelayedScans() {
       <h3>{messages.gate.delayed}</h3>
       <ul data-testid="delayed-scans">
         {scans.map(({ command: { requestId, number }, response }) => (
-          <li key={requestId} className={`gate-row gate-row-${response === null ? 'warn' : toneOf(response)}`}>
+          <li key={requestId} className={`gate-row gate-row-${response === null ? 'warn' : verdictTone(response)}`}>
             <span>
-              {response === null ? messages.gate.asking : titleOf(response)} · {messages.result.numbers(String(number))}
+              {response === null ? messages.gate.asking : verdictTitle(response)} · {messages.result.numbers(String(number))}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
             </span>
             {response !== null && (

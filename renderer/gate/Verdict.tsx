@@ -1,6 +1,6 @@
 import { CircleCheckBig, CircleX, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { messages } from '../messages';
 import { FaultText, refusalFault } from '../ui/Fault';
@@ -35,18 +35,18 @@ export function Verdict({ tone, title, text, check, detail }: VerdictProps) {
 }
 
 /** good: admitted; warn: unknown; bad: refused; wait: undone. */
-export function toneOf(answer: Answer): Tone {
-  if (answer.ok && answer.op === 'admit' && answer.action === 'undo') return 'wait';
-  if (answer.ok) return answer.op === 'verify' && answer.checked === 'signature' ? 'warn' : 'good';
-  return answer.reason === 'timeout' || answer.reason === 'no_majority' ? 'warn' : 'bad';
+export function verdictTone(response: Response): Tone {
+  if (response.ok && response.op === 'admit' && response.action === 'undo') return 'wait';
+  if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';
+  return response.reason === 'timeout' || response.reason === 'no_majority' ? 'warn' : 'bad';
 }
 
-export function titleOf(answer: Answer): string {
-  if (answer.ok) {
-    if (answer.op === 'admit') return messages.gate.done[answer.action];
-    return answer.op === 'verify' && answer.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
+export function verdictTitle(response: Response): string {
+  if (response.ok) {
+    if (response.op === 'admit') return messages.gate.done[response.action];
+    return response.op === 'verify' && response.checked === 'signature' ? messages.gate.signatureOnly : messages.gate.good;
   }
-  switch (answer.reason) {
+  switch (response.reason) {
     case 'already_used':
       return messages.gate.used;
     case 'not_inside':
@@ -69,22 +69,22 @@ export function titleOf(answer: Answer): string {
 }
 
 /** Whether this scan, or the one that used the ticket before, can be undone. */
-export function isUndoable(answer: Answer): boolean {
-  return answer.ok ? answer.op === 'admit' && answer.action !== 'undo' : answer.reason === 'already_used';
+export function isUndoable(response: Response): boolean {
+  return response.ok ? response.op === 'admit' && response.action !== 'undo' : response.reason === 'already_used';
 }
 
-export function AnswerVerdict({ answer, view }: { readonly answer: Answer; readonly view: KioskView }) {
-  const tone = toneOf(answer);
-  const title = titleOf(answer);
-  if (answer.ok) {
-    if (answer.op !== 'admit' && answer.op !== 'verify') return null;
-    const event = view.events.find(({ id }) => id === answer.event)?.name ?? answer.event;
-    const unknown = answer.op === 'verify' && answer.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
-    const detail = answer.unreported ? { detail: messages.reserve.atGate } : unknown;
-    const check = answer.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(answer.check) };
-    return <Verdict tone={tone} title={title} text={messages.gate.ticket(answer.number, event, answer.sale)} {...check} {...detail} />;
+export function ResponseVerdict({ answer: response, view }: { readonly answer: Response; readonly view: KioskView }) {
+  const tone = verdictTone(response);
+  const title = verdictTitle(response);
+  if (response.ok) {
+    if (response.op !== 'admit' && response.op !== 'verify') return null;
+    const event = view.events.find(({ id }) => id === response.event)?.name ?? response.event;
+    const unknown = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
+    const detail = response.unreported ? { detail: messages.reserve.atGate } : unknown;
+    const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
+    return <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, event, response.sale)} {...check} {...detail} />;
   }
-  const other = view.events.find(({ id }) => id === answer.event);
+  const other = view.events.find(({ id }) => id === response.event);
   if (other !== undefined)
     return (
       <Verdict
@@ -94,13 +94,13 @@ export function AnswerVerdict({ answer, view }: { readonly answer: Answer; reado
         detail={messages.gate.notUsedUp}
       />
     );
-  const fault = refusalFault(answer);
-  const told = answer.first ?? answer.undone;
-  const hint = answer.op === 'admit' && answer.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
+  const fault = refusalFault(response);
+  const told = response.first ?? response.undone;
+  const hint = response.op === 'admit' && response.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
   if (told === undefined) return <Verdict tone={tone} title={title} text={<FaultText fault={fault} />} {...hint} />;
   const { at, kiosk, clerk } = told;
-  const name = view.desk.clerks.find(({ id }) => id === clerk)?.name ?? clerk;
-  const say = answer.first === undefined ? messages.gate.undone : messages.gate.first;
+  const name = view.session.clerks.find(({ id }) => id === clerk)?.name ?? clerk;
+  const say = response.first === undefined ? messages.gate.undone : messages.gate.first;
   const words = () => say(logTime(at, view.site.timeZone), kiosk, name);
   return <Verdict tone={tone} title={title} text={<FaultText fault={{ ...fault, words }} />} />;
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { Hold } from '../../shared/commands/fields';
-import { momentOf } from '../../shared/domain/eventTimes';
+import { parseTime } from '../../shared/domain/eventTimes';
 import { useAction } from '../api/useAction';
 import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
@@ -23,7 +23,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const { run, fault, dialog } = useAction();
   const held = view.events
     .flatMap((event) => (event.holds ?? []).map((hold) => ({ event, hold })))
-    .sort((a, b) => momentOf(a.hold.until) - momentOf(b.hold.until));
+    .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
   return (
     <div className="page">
       <div className="page-head">

@@ -1,11 +1,11 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
-import type { ProgressAnswer } from '../../shared/api/responses';
+import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingView } from '../../shared/api/service';
 import { useNow } from '../api/useNow';
 import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
 import { FaultText, refusalFault } from '../ui/Fault';
-import { type ChangeRequest, kindOf, stepsOf } from './change';
+import { type ChangeRequest, changeKind, listSteps } from './change';
 import type { ChangeWork } from './useChange';
 
 const STAGES = { done: 'step-done', now: 'step-now', later: '' } as const;
@@ -25,7 +25,7 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
           {state.takingBack ? (
             <span>{messages.kiosks.takingBack}</span>
           ) : (
-            kindOf(state.request) !== 'leader' && <TakeBack onTakeBack={() => change.takeBack(state.id)} />
+            changeKind(state.request) !== 'leader' && <TakeBack onTakeBack={() => change.takeBack(state.id)} />
           )}
         </div>
       );
@@ -33,7 +33,7 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
       return (
         <p className="job job-good" role="status" data-testid="change-result" data-state="done">
           <CircleCheckBig aria-hidden="true" />
-          <span>{messages.kiosks.done[kindOf(state.request)](state.request.kiosk, state.members.join(' '))}</span>
+          <span>{messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' '))}</span>
         </p>
       );
     case 'taken_back':
@@ -70,8 +70,8 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
     ));
 }
 
-function Working({ request, progress }: { request: ChangeRequest; progress: ProgressAnswer | null }) {
-  const kind = kindOf(request);
+function Working({ request, progress }: { request: ChangeRequest; progress: ProgressResponse | null }) {
+  const kind = changeKind(request);
   const title = <strong className="job-title">{messages.kiosks.working[kind](request.kiosk)}</strong>;
   if (kind === 'remove' && progress?.progress === 'catching_up')
     return (
@@ -85,7 +85,7 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
     <>
       {title}
       <ol className="steps">
-        {stepsOf(progress).map(({ step, stage, percent }) => (
+        {listSteps(progress).map(({ step, stage, percent }) => (
           <li key={step} className={STAGES[stage]} aria-current={stage === 'now' ? 'step' : undefined}>
             {messages.kiosks.steps[step]}
             {percent !== null && ` ${messages.kiosks.percent(percent)}`}

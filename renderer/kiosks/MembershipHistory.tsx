@@ -8,7 +8,7 @@ import { logTime } from '../ui/format';
 /** All membership changes from the log, newest first. */
 export function MembershipHistory({ view }: { view: KioskView }) {
   const { data: changes, error, isPending } = useRoute('membershipChanges');
-  const name = (id: string) => view.desk.clerks.find((clerk) => clerk.id === id)?.name ?? id;
+  const name = (id: string) => view.session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
   return (
     <section className="card history" aria-label={messages.history.title}>
       <h3>{messages.history.title}</h3>
@@ -17,7 +17,7 @@ export function MembershipHistory({ view }: { view: KioskView }) {
       <ol>
         {changes?.map((change) => (
           <li key={change.slot} className="history-row">
-            <strong>{whatOf(change)}</strong>
+            <strong>{describeChange(change)}</strong>
             <span>{messages.log.members(change.members.join(' '))}</span>
             <span className="quiet">
               {[
@@ -33,7 +33,7 @@ export function MembershipHistory({ view }: { view: KioskView }) {
   );
 }
 
-function whatOf({ kind, change, generation }: MembershipChange): string {
+function describeChange({ kind, change, generation }: MembershipChange): string {
   switch (kind) {
     case 'founding':
       return messages.history.founding;

@@ -1,7 +1,7 @@
 import type { KioskOnScreen } from '../../shared/api/service';
 import { isOnline } from '../features/standing';
 import { messages } from '../messages';
-import { linksOf, placesOf } from './mesh';
+import { layOutKiosks, listLinks } from './mesh';
 
 const WIDTH = 340;
 const HEIGHT = 220;
@@ -11,8 +11,8 @@ const NODE = 26;
 /** A picture of the connections between kiosks, with a text for screen readers. */
 export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
   const shown = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
-  const places = placesOf(shown.length, WIDTH, HEIGHT, MARGIN);
-  const links = linksOf(shown);
+  const places = layOutKiosks(shown.length, WIDTH, HEIGHT, MARGIN);
+  const links = listLinks(shown);
   const at = (id: number) => places[shown.findIndex((kiosk) => kiosk.id === id)]!;
   const words = links
     .filter(({ kind }) => kind !== 'none')

@@ -1,7 +1,7 @@
 import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { ticketRanges } from '../../shared/i18n/ticketText';
-import { mightBeAlone } from '../features/offline';
+import { mightBeOffline } from '../features/offline';
 import { messages } from '../messages';
 import { logTime } from '../ui/format';
 
@@ -19,7 +19,7 @@ export function ReserveList({ view }: { view: KioskView }) {
             <span>
               <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
               {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
-              {state === 'open' && kiosk !== view.kiosk.id && mightBeAlone(view, kiosk) && (
+              {state === 'open' && kiosk !== view.kiosk.id && mightBeOffline(view, kiosk) && (
                 <span className="chip chip-low">{messages.reserve.maybeSold}</span>
               )}
             </span>

@@ -1,5 +1,5 @@
 import type { Request } from '../../shared/api/requests';
-import type { Answer, ProgressAnswer } from '../../shared/api/responses';
+import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { Change } from '../../shared/commands/change';
 import type { RefusalOnScreen } from '../messages';
@@ -13,7 +13,7 @@ export type ChangeState =
       readonly kind: 'working';
       readonly request: ChangeRequest;
       readonly id: string;
-      readonly progress: ProgressAnswer | null;
+      readonly progress: ProgressResponse | null;
       /** The clerk has withdrawn it, but the log has not answered yet. */
       readonly takingBack: boolean;
     }
@@ -22,15 +22,15 @@ export type ChangeState =
   | { readonly kind: 'refused'; readonly refusal: RefusalOnScreen };
 
 /** The kind of change. `add_kiosk` is the same as `change add`. */
-export function kindOf(request: ChangeRequest): Change['kind'] {
+export function changeKind(request: ChangeRequest): Change['kind'] {
   return request.op === 'add_kiosk' ? 'add' : request.change;
 }
 
 /** The state after the final response to a change. */
-export function afterAnswer(request: ChangeRequest, answer: Answer): ChangeState {
-  if (answer.ok) return { kind: 'done', request, members: 'members' in answer ? answer.members : [] };
-  if (answer.reason === 'withdrawn' || answer.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
-  return { kind: 'refused', refusal: answer };
+export function afterResponse(request: ChangeRequest, response: Response): ChangeState {
+  if (response.ok) return { kind: 'done', request, members: 'members' in response ? response.members : [] };
+  if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
+  return { kind: 'refused', refusal: response };
 }
 
 const STEPS = ['contacting', 'catching_up', 'voting', 'member'] as const;
@@ -43,7 +43,7 @@ export interface ChangeStep {
 }
 
 /** The steps until a kiosk is a member. */
-export function stepsOf(progress: ProgressAnswer | null): readonly ChangeStep[] {
+export function listSteps(progress: ProgressResponse | null): readonly ChangeStep[] {
   const now = STEPS.indexOf(progress?.progress ?? 'contacting');
   return STEPS.map((step, index) => {
     const stage = index < now ? 'done' : index === now ? 'now' : 'later';

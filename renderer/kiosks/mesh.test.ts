@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KioskOnScreen } from '../../shared/api/service';
-import { linksOf, placesOf } from './mesh';
+import { layOutKiosks, listLinks } from './mesh';
 
 function kiosk(id: number, reaches: readonly number[] | null): KioskOnScreen {
   return {
@@ -21,7 +21,7 @@ function kiosk(id: number, reaches: readonly number[] | null): KioskOnScreen {
 
 describe('the picture of the mesh', () => {
   it('distinguishes links in both directions, in one, and none', () => {
-    expect(linksOf([kiosk(1, [2]), kiosk(2, [1, 3]), kiosk(3, [])])).toEqual([
+    expect(listLinks([kiosk(1, [2]), kiosk(2, [1, 3]), kiosk(3, [])])).toEqual([
       { a: 1, b: 2, kind: 'both' },
       { a: 1, b: 3, kind: 'none' },
       { a: 2, b: 3, kind: 'one' },
@@ -29,7 +29,7 @@ describe('the picture of the mesh', () => {
   });
 
   it('begins with the kiosk that reaches the other, and leaves out pairs of which neither is heard', () => {
-    expect(linksOf([kiosk(1, []), kiosk(2, [1]), kiosk(3, null), kiosk(4, null)])).toEqual([
+    expect(listLinks([kiosk(1, []), kiosk(2, [1]), kiosk(3, null), kiosk(4, null)])).toEqual([
       { a: 2, b: 1, kind: 'one' },
       { a: 1, b: 3, kind: 'none' },
       { a: 1, b: 4, kind: 'none' },
@@ -40,7 +40,7 @@ describe('the picture of the mesh', () => {
 
   it('places the kiosks inside the picture without overlap', () => {
     for (const count of [1, 2, 3, 5, 9]) {
-      const places = placesOf(count, 400, 240, 40);
+      const places = layOutKiosks(count, 400, 240, 40);
       expect(places).toHaveLength(count);
       for (const { x, y } of places) {
         expect(x).toBeGreaterThanOrEqual(39.9);

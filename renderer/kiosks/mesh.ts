@@ -10,7 +10,7 @@ export interface MeshLink {
 }
 
 /** All pairs of kiosks and their connections. Pairs of which neither is heard are left out. */
-export function linksOf(kiosks: readonly KioskOnScreen[]): readonly MeshLink[] {
+export function listLinks(kiosks: readonly KioskOnScreen[]): readonly MeshLink[] {
   const links: MeshLink[] = [];
   for (const [index, first] of kiosks.entries()) {
     for (const second of kiosks.slice(index + 1)) {
@@ -31,7 +31,7 @@ export interface Place {
 }
 
 /** Places the kiosks on an ellipse, the first at the top. Two are side by side. */
-export function placesOf(count: number, width: number, height: number, margin: number): readonly Place[] {
+export function layOutKiosks(count: number, width: number, height: number, margin: number): readonly Place[] {
   const middle = { x: width / 2, y: height / 2 };
   if (count === 1) return [middle];
   const start = count === 2 ? Math.PI : -Math.PI / 2;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskOnScreen } from '../../shared/api/service';
-import { agreementOf } from '../features/standing';
+import { replicationState } from '../features/standing';
 import { newsBetween } from './news';
 
 const kiosk = (id: number, rest: Partial<KioskOnScreen> = {}) =>
@@ -25,5 +25,5 @@ it('tells once of a kiosk that joins or leaves, and not of the other members', (
 });
 
 it('a kiosk agrees once it has the slot, and is away if it is linked but silent', () => {
-  expect([8, 7, 6, null].map((chosen) => agreementOf(kiosk(1, { chosen }), 7))).toEqual(['has', 'has', 'behind', 'away']);
+  expect([8, 7, 6, null].map((chosen) => replicationState(kiosk(1, { chosen }), 7))).toEqual(['has', 'has', 'behind', 'away']);
 });

@@ -5,7 +5,7 @@ import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalFault } from '../ui/Fault';
 import { toast } from '../ui/Toast';
-import { afterAnswer, type ChangeRequest, type ChangeState, kindOf } from './change';
+import { afterResponse, type ChangeRequest, type ChangeState, changeKind } from './change';
 
 export interface ChangeWork {
   readonly state: ChangeState;
@@ -27,7 +27,7 @@ export function useChange(visible: boolean): ChangeWork {
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the screen at the time of the outcome counts
   useEffect(() => {
     if (visible) return;
-    if (state.kind === 'done') toast(messages.kiosks.done[kindOf(state.request)](state.request.kiosk, state.members.join(' ')));
+    if (state.kind === 'done') toast(messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' ')));
     if (state.kind === 'refused') toast(refusalFault(state.refusal));
   }, [state]);
   const { progress = null, cancelling = false } = change.delayed ?? {};
@@ -39,7 +39,7 @@ export function useChange(visible: boolean): ChangeWork {
       setState({ kind: 'working', request, id, progress: null, takingBack: false });
       void change
         .run({ ...request, id })
-        .then((response) => setState(response === null ? { kind: 'none' } : afterAnswer(request, response)));
+        .then((response) => setState(response === null ? { kind: 'none' } : afterResponse(request, response)));
     },
     takeBack: (target) =>
       void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalFault(response))),

@@ -6,7 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import { messages } from '../messages';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { FaultText, faultOf } from '../ui/Fault';
+import { errorToFault, FaultText } from '../ui/Fault';
 import { foldedRows, listedRows } from './folds';
 import { LogDetails } from './LogDetails';
 import { FoldRow, LogRow } from './LogRow';
@@ -46,7 +46,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const matches = event === null ? null : (filter.scan?.matches ?? []);
   const listed = matches === null ? foldedRows(stretch, log.folds) : listedRows(matches);
   const { count } = listed;
-  const terms = { ...view.site, events: view.events, clerks: view.desk.clerks };
+  const terms = { ...view.site, events: view.events, clerks: view.session.clerks };
 
   const rows = useVirtualizer({
     count,
@@ -83,14 +83,14 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     before.current = { event, listed };
     if (list.current === null || old.event !== event || offset < ROW_PX / 2) return;
     const row = Math.floor(offset / ROW_PX);
-    const moved = listed.rowOf(old.listed.slotsAt(row).to) - row;
+    const moved = listed.rowAt(old.listed.slotsAt(row).to) - row;
     if (moved !== 0) list.current.scrollTop = offset + moved * ROW_PX;
   });
 
   // Jump once the row exists: the list may have to move, or the filter to load more.
   useEffect(() => {
     if (target === null || filter.searching) return;
-    rows.scrollToIndex(listed.rowOf(target), { align: 'start' });
+    rows.scrollToIndex(listed.rowAt(target), { align: 'start' });
     setTarget(null);
   }, [target, filter.searching, listed, rows]);
 
@@ -106,7 +106,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     list.current?.scrollTo({ top: 0 });
   };
   const failure = pages.error ?? filter.error;
-  const error = failure && faultOf(failure);
+  const error = failure && errorToFault(failure);
 
   return (
     <div className="log">

@@ -23,7 +23,7 @@ export interface Rows {
   readonly count: number;
   slotsAt(row: number): Range;
   /** The row of this slot, or of the next older one in the list. */
-  rowOf(slot: Slot): number;
+  rowAt(slot: Slot): number;
 }
 
 /** A section of the log with its no-ops folded. */
@@ -31,7 +31,7 @@ export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
   const inside = folds
     .map(({ from, to }) => ({ from: Math.max(from, oldest), to: Math.min(to, newest) }))
     .filter(({ from, to }) => from < to);
-  const rowOf = (slot: Slot) => inside.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
+  const rowAt = (slot: Slot) => inside.reduce((row, { from, to }) => row - Math.max(0, to - Math.max(from, slot)), newest - slot);
   const slotsAt = (row: number) => {
     let slot = newest - row;
     for (const fold of inside) {
@@ -40,7 +40,7 @@ export function foldedRows({ newest, oldest }: LogWindow, folds: Folds): Rows {
     }
     return { from: slot, to: slot };
   };
-  return { count: rowOf(oldest) + 1, slotsAt, rowOf };
+  return { count: rowAt(oldest) + 1, slotsAt, rowAt };
 }
 
 /** A row for each of these slots, which are newest first. */
@@ -48,6 +48,6 @@ export function listedRows(slots: readonly Slot[]): Rows {
   return {
     count: slots.length,
     slotsAt: (row) => ({ from: slots[row] ?? 0, to: slots[row] ?? 0 }),
-    rowOf: (slot) => slots.findLastIndex((other) => other > slot) + 1,
+    rowAt: (slot) => slots.findLastIndex((other) => other > slot) + 1,
   };
 }

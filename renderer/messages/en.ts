@@ -1,6 +1,6 @@
 import type { AppliedReason, Reason } from '../../shared/api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { ENGLISH, englishOf, notSellingText, type Said } from '../../shared/i18n/messages';
+import { ENGLISH, type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
 import type { Obstacle } from '../sell/sellCheck';
 import { age } from './age';
 import { officeEn } from './office.en';
@@ -11,7 +11,7 @@ export interface RefusalOnScreen {
   readonly reason: Reason;
   /** The kiosk's messages are in English, the screen's own in its language. */
   readonly message: string;
-  readonly said?: Said;
+  readonly said?: LocalizedMessage;
 }
 
 const tickets = (n: number) => `${n} ${n === 1 ? 'ticket' : 'tickets'}`;
@@ -488,9 +488,9 @@ export const en = {
   },
   why: notSellingText,
   /** Messages of the kiosk, by code and values. */
-  said: englishOf,
+  said: toEnglish,
   sentences: ENGLISH,
-  refusal: ({ said, message }: RefusalOnScreen) => (said === undefined ? message : englishOf(said)),
+  refusal: ({ said, message }: RefusalOnScreen) => (said === undefined ? message : toEnglish(said)),
   assistant: {
     title: 'Set up this kiosk',
     welcome: 'This machine will be one of your site’s kiosks. You need its provisioning file and the code.',

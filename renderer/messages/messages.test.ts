@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { WORDS } from '../../main/printing/texts';
-import { CSV_WORDS } from '../../main/reports/csvTexts';
+import { PRINT_TEXTS } from '../../main/printing/texts';
+import { CSV_TEXTS } from '../../main/reports/csvTexts';
 import type { NotSelling } from '../../shared/api/service';
 import { LOGGED_COMMANDS } from '../../shared/commands';
 import { PERMISSIONS } from '../../shared/constants';
-import { englishOf, type SaidCode, said } from '../../shared/i18n/messages';
+import { localized, type MessageCode, toEnglish } from '../../shared/i18n/messages';
 import { withSlashes } from '../../shared/testing/platform';
 import { catalogues, LANGUAGES, type Language } from '.';
 
@@ -20,7 +20,7 @@ function leaves(node: unknown, at = ''): Map<string, Leaf> {
 
 /** The page's texts, and what main writes into spreadsheets and onto paper. */
 function textsOf(language: Language): Map<string, Leaf> {
-  return leaves({ ...catalogues[language], csv: CSV_WORDS[language], paper: WORDS[language] });
+  return leaves({ ...catalogues[language], csv: CSV_TEXTS[language], paper: PRINT_TEXTS[language] });
 }
 
 const english = textsOf('en');
@@ -55,9 +55,9 @@ const STRUCTURED = new Set([
 /** Sentences with words of others in them: by convention their last value, `detail`. */
 const WITH_DETAIL = [
   ...readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').matchAll(
-    /^ {2}(\w+): \([^)]*\bdetail: (?:Said \| )?string\)/gm,
+    /^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm,
   ),
-].map(([, code]) => code as SaidCode);
+].map(([, code]) => code as MessageCode);
 
 describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s', (language) => {
   const texts = textsOf(language);
@@ -95,32 +95,34 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
     const { said: say } = catalogues[language];
     const why: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
     for (const [what, figures] of [
-      [said('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
-      [said('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
-      [said('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
-      [said('not_enough_but_lent', 'Gala', 4, [2, 3], 10), ['Gala', '4', '2, 3', '10']],
-      [said('unable', 'sold', why, 2), ['1', '3']],
-      [said('unable', 'changed', { kind: 'removed', slot: 12 }, 2), ['2', '12']],
-      [said('unable', 'let_in', null, 2), []],
-      [said('unable', 'undone', { kind: 'problem', said: said('too_old', 9) }, 2), ['9']],
-      [said('majority_away', [2, 3], 'stadium'), ['2, 3', 'stadium']],
-      [said('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]), ['stadium', 'gala=N', '2, 3']],
-      [said('recovery_was_needless', [2, 3], 1), ['1', '2', '3']],
-      [said('states_differ', 1, [2, 3]), ['1', '2', '3']],
-      [said('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4', '1, 2']],
-      [said('still_joining', 4, 'contacting', '127.0.0.1:7404'), ['4', '127.0.0.1:7404']],
-      [said('still_joining', 4, 'catching_up', null), ['4']],
-      [said('file_failed', 'journal', '/data', 'ENOSPC'), ['/data', 'ENOSPC']],
-      [said('file_failed', 'history', '/data', 'EBADF'), ['/data', 'EBADF']],
-      [said('start_again', said('disk_forgot', 2, 31, 32, 33, 34), 1), ['2', '31', '32', '33', '34']],
-      [said('codes_uncheckable', said('ticket_key_missing', '/site/tickets.key')), ['/site/tickets.key']],
-      [said('page_not_taken', 'office', said('spooler_silent', 'ECONNREFUSED')), ['office', 'ECONNREFUSED']],
-      ...(['add', 'remove', 'readmit', 'leader', 'address'] as const).map((kind) => [said('change_not_allowed', kind, 5), ['5']] as const),
-      ...PERMISSIONS.map((permission) => [said('not_permitted', permission), []] as const),
-      ...LOGGED_COMMANDS.map(({ notDone }) => [said('expired', notDone), []] as const),
+      [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
+      [localized('unknown_category', 'match', 'vip', ['adult'], 0), ['match', 'vip', 'adult']],
+      [localized('sold_out_but_lent', 'Gala', [3], 10), ['Gala', '3', '10']],
+      [localized('not_enough_but_lent', 'Gala', 4, [2, 3], 10), ['Gala', '4', '2, 3', '10']],
+      [localized('unable', 'sold', why, 2), ['1', '3']],
+      [localized('unable', 'changed', { kind: 'removed', slot: 12 }, 2), ['2', '12']],
+      [localized('unable', 'let_in', null, 2), []],
+      [localized('unable', 'undone', { kind: 'problem', said: localized('too_old', 9) }, 2), ['9']],
+      [localized('majority_away', [2, 3], 'stadium'), ['2, 3', 'stadium']],
+      [localized('recover_asks', 'stadium', [{ id: 'gala', downward: true }], [2, 3]), ['stadium', 'gala=N', '2, 3']],
+      [localized('recovery_was_needless', [2, 3], 1), ['1', '2', '3']],
+      [localized('states_differ', 1, [2, 3]), ['1', '2', '3']],
+      [localized('kiosk_nowhere', 4, 'add_kiosk', [1, 2]), ['4', '1, 2']],
+      [localized('still_joining', 4, 'contacting', '127.0.0.1:7404'), ['4', '127.0.0.1:7404']],
+      [localized('still_joining', 4, 'catching_up', null), ['4']],
+      [localized('file_failed', 'journal', '/data', 'ENOSPC'), ['/data', 'ENOSPC']],
+      [localized('file_failed', 'history', '/data', 'EBADF'), ['/data', 'EBADF']],
+      [localized('start_again', localized('disk_forgot', 2, 31, 32, 33, 34), 1), ['2', '31', '32', '33', '34']],
+      [localized('codes_uncheckable', localized('ticket_key_missing', '/site/tickets.key')), ['/site/tickets.key']],
+      [localized('page_not_taken', 'office', localized('spooler_silent', 'ECONNREFUSED')), ['office', 'ECONNREFUSED']],
+      ...(['add', 'remove', 'readmit', 'leader', 'address'] as const).map(
+        (kind) => [localized('change_not_allowed', kind, 5), ['5']] as const,
+      ),
+      ...PERMISSIONS.map((permission) => [localized('not_permitted', permission), []] as const),
+      ...LOGGED_COMMANDS.map(({ notDone }) => [localized('expired', notDone), []] as const),
     ] as const) {
       const text = say(what);
-      expect(text).not.toBe(englishOf(what));
+      expect(text).not.toBe(toEnglish(what));
       expect(text).not.toContain('undefined');
       for (const figure of figures) expect(text, what.code).toContain(figure);
     }
@@ -166,13 +168,13 @@ describe('refusals', () => {
   const WHOLE = new Set<string>(['tickets_hidden', 'sales_hidden', 'file_first', 'unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
     const sentences = catalogues[language].sentences as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
-    const without = Object.entries(sentences).filter(([code, sentence]) => {
+    const without = Object.entries(sentences).filter(([code, capitalize]) => {
       if (WHOLE.has(code) || STRUCTURED.has(`sentences.${code}`)) return false;
-      return !/[;:] \S/.test(sentence(...Array.from({ length: sentence.length }, (_, index) => 7001 + index)));
+      return !/[;:] \S/.test(capitalize(...Array.from({ length: capitalize.length }, (_, index) => 7001 + index)));
     });
     expect(without.map(([code]) => code)).toEqual([]);
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
-      expect(catalogues[language].said(said('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
+      expect(catalogues[language].said(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
   });
 });
 
@@ -218,7 +220,7 @@ describe('main', () => {
     'signing',
   ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
   /** What never reaches a window: told to the operator at the start, to whoever builds, or to a client by its own parser. */
-  const elsewhere = /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages)\.ts$/;
+  const elsewhere = /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|threadWatchdog)\.ts$/;
   const files = folders.flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !elsewhere.test(name))
@@ -237,7 +239,7 @@ describe('main', () => {
   it('the check finds messages', () => {
     expect(sentencesIn("throw new Error('sign in first');")).toEqual(["'sign in first"]);
     expect(sentencesIn(`return { ok: false, message: \`there is no \${x}\` }`)).toEqual(['`there is no …']);
-    expect(sentencesIn("throw told('tickets_hidden'); // new Error('sign in first')")).toEqual([]);
+    expect(sentencesIn("throw appError('tickets_hidden'); // new Error('sign in first')")).toEqual([]);
   });
 
   it('uses every message', () => {
@@ -248,13 +250,13 @@ describe('main', () => {
     );
     const all = [
       ...sources,
-      readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').split('export type Sentences')[1],
+      readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').split('export type MessageTexts')[1],
     ].join('\n');
     expect(Object.keys(catalogues.en.sentences).filter((code) => !all.includes(`'${code}'`))).toEqual([]);
   });
 
   it('only quotes other texts in these messages', () => {
-    const made = new RegExp(`\\b(?:said|say|told)\\(\\s*'(${WITH_DETAIL.join('|')})'`, 'g');
+    const made = new RegExp(`\\b(?:localized|messageFields|appError)\\(\\s*'(${WITH_DETAIL.join('|')})'`, 'g');
     const main = path.resolve(import.meta.dirname, '../../main');
     const found = readdirSync(main, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))

@@ -1,6 +1,6 @@
 import type { NotSelling } from '../../shared/api/service';
 import { plainMoney } from '../../shared/domain/money';
-import type { FileWork, NotDone, SaidCode, Sentences } from '../../shared/i18n/messages';
+import type { FileWork, MessageCode, MessageTexts, NotDone } from '../../shared/i18n/messages';
 
 function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
@@ -39,7 +39,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 const STEPS = { contacting: 'wird gesucht', catching_up: 'holt auf', voting: 'wird abgestimmt' } as const;
 
-const DOING: Readonly<Record<Parameters<Sentences['not_permitted']>[0], string>> = {
+const DOING: Readonly<Record<Parameters<MessageTexts['not_permitted']>[0], string>> = {
   sell: 'zum Verkaufen',
   void: 'zum Erstatten',
   reprint: 'zum Nachdrucken',
@@ -88,7 +88,7 @@ export function whyDe(cause: NotSelling, kiosk: number): string {
 }
 
 /** All messages of the kiosk in German. */
-export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentences[C]>) => string } = {
+export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<MessageTexts[C]>) => string } = {
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
   sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
   not_enough_but_lent: (name, left, kiosks, n) => `nur noch ${left} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
@@ -397,6 +397,6 @@ export const GERMAN: { readonly [C in SaidCode]: (...values: Parameters<Sentence
     `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? toldBySystem(detail) : saidDe(detail)}`}`,
 };
 
-export function saidDe({ code, values }: { readonly code: SaidCode; readonly values: readonly unknown[] }): string {
+export function saidDe({ code, values }: { readonly code: MessageCode; readonly values: readonly unknown[] }): string {
   return (GERMAN[code] as (...values: readonly unknown[]) => string)(...values);
 }

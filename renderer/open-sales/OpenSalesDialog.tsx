@@ -5,7 +5,7 @@ import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { acknowledge, checkingText, useAction } from '../api/useAction';
 import { COMMAND_TEXTS } from '../features/commandText';
-import { isAlone } from '../features/offline';
+import { isOffline } from '../features/offline';
 import { saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { refundedText } from '../features/VoidDialog';
@@ -53,7 +53,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
           </>
         )}
         {children}
-        {open !== null && !isAlone(view) && actions.length + unprinted.length + away.length === 0 && (
+        {open !== null && !isOffline(view) && actions.length + unprinted.length + away.length === 0 && (
           <p className="open-none">{messages.open.none}</p>
         )}
         {unprinted.length > 0 && <h3>{messages.open.unprintedTitle}</h3>}
@@ -83,7 +83,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const cancel = useAction();
   const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
   const state = actionState(action);
-  const { clerks } = view.desk;
+  const { clerks } = view.session;
   return (
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">

@@ -9,7 +9,7 @@ import { mayBeOnPaper, type PrintStage, printStage } from '../features/printStag
 import { messages } from '../messages';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { type Fault, FaultText, faultOf } from '../ui/Fault';
+import { errorToFault, type Fault, FaultText } from '../ui/Fault';
 import { OpenButton } from '../ui/OpenButton';
 import { jobTrouble, printerCalled, printerName } from './PrintJobRow';
 
@@ -23,7 +23,7 @@ interface PrintDialogProps {
   readonly onClose: () => void;
 }
 
-function nameOf({ event, number }: { readonly event: string; readonly number: number }): string {
+function ticketKey({ event, number }: { readonly event: string; readonly number: number }): string {
   return `${event}/${number}`;
 }
 
@@ -41,7 +41,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const action = useRef<HTMLButtonElement>(null);
   /** An order is being sent. A second tap must not print again. */
   const ordering = useRef(false);
-  const fail = (why: unknown) => setError(faultOf(why));
+  const fail = (why: unknown) => setError(errorToFault(why));
 
   const jobs = queue.jobs.filter(({ id }) => ids.includes(id));
   const stage = printStage(jobs, ids.length);
@@ -55,14 +55,14 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     placeholderData: keepPreviousData,
   });
   const tickets = previews.data ?? null;
-  const error = refusal ?? (previews.error && faultOf(previews.error));
+  const error = refusal ?? (previews.error && errorToFault(previews.error));
   // Enter first prints, then closes. The focus is on that button.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus follows what the button does
   useLayoutEffect(() => {
     action.current?.focus();
   }, [tickets === null, stage]);
 
-  const chosen = useMemo(() => chosenOf(tickets ?? [], touched), [tickets, touched]);
+  const chosen = useMemo(() => selectedTickets(tickets ?? [], touched), [tickets, touched]);
   const order = (what: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (ordering.current) return;
     ordering.current = true;
@@ -78,7 +78,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       });
   };
   const print = () => {
-    setOrdered(new Map([...ordered, ...chosen.map((ticket) => [nameOf(ticket), ticket.svg] as const)]));
+    setOrdered(new Map([...ordered, ...chosen.map((ticket) => [ticketKey(ticket), ticket.svg] as const)]));
     order({ tickets: chosen.map(({ event, number }) => ({ event, number })) });
   };
   const receipts = view?.receipts ?? 0;
@@ -91,8 +91,8 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   /** Everything was printed. */
   const allPrinted = () => {
     setError(null);
-    const answers = perhaps.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
-    Promise.all(answers).catch(fail);
+    const responses = perhaps.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
+    Promise.all(responses).catch(fail);
   };
 
   return (
@@ -104,7 +104,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
         ordered={ordered}
         chosen={chosen}
         failed={error !== null}
-        onTouch={(ticket, on) => setTouched(new Map([...touched, [nameOf(ticket), on]]))}
+        onTouch={(ticket, on) => setTouched(new Map([...touched, [ticketKey(ticket), on]]))}
       />
       <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={fail} />
       <div className="print-actions">
@@ -183,9 +183,9 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
 }
 
 /** The selected tickets: those not printed yet, or all if all were printed, changed by the clerk. */
-function chosenOf(tickets: readonly TicketDocument[], touched: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
+function selectedTickets(tickets: readonly TicketDocument[], touched: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
   const all = tickets.every(({ onPaper }) => onPaper);
-  return tickets.filter((ticket) => touched.get(nameOf(ticket)) ?? (all || !ticket.onPaper));
+  return tickets.filter((ticket) => touched.get(ticketKey(ticket)) ?? (all || !ticket.onPaper));
 }
 
 /** A warning before printing copies. */
@@ -209,7 +209,7 @@ function Previews({ tickets, ordered, chosen, failed, onTouch }: PreviewsProps) 
   // There can be a hundred previews, so they are drawn only once.
   const pictures = useMemo(
     () =>
-      tickets?.map((ticket) => ({ ticket, src: `data:image/svg+xml,${encodeURIComponent(ordered.get(nameOf(ticket)) ?? ticket.svg)}` })),
+      tickets?.map((ticket) => ({ ticket, src: `data:image/svg+xml,${encodeURIComponent(ordered.get(ticketKey(ticket)) ?? ticket.svg)}` })),
     [tickets, ordered],
   );
   return (
@@ -222,7 +222,7 @@ function Previews({ tickets, ordered, chosen, failed, onTouch }: PreviewsProps) 
           const on = chosen.includes(ticket);
           return (
             <button
-              key={nameOf(ticket)}
+              key={ticketKey(ticket)}
               type="button"
               className="preview"
               aria-pressed={on}

@@ -7,7 +7,7 @@ import { useSaleView } from '../api/queries';
 import { severalEvents } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
-import { type Fault, FaultText, faultOf } from '../ui/Fault';
+import { errorToFault, type Fault, FaultText } from '../ui/Fault';
 import { logTime } from '../ui/format';
 import { OpenButton } from '../ui/OpenButton';
 
@@ -21,7 +21,7 @@ export function printerCalled(name: string | null, printers: readonly PrinterVie
 }
 
 /** The detail in this language, or the spooler's own text. For a file it is the path and an error code. */
-function detailOf({ reason, detail }: PrintJobView): string {
+function detailText({ reason, detail }: PrintJobView): string {
   if (detail === null) return '';
   if (typeof detail === 'object') return messages.said(detail);
   return reason === 'not_written' ? detail : messages.print.toldBySystem(detail);
@@ -30,7 +30,7 @@ function detailOf({ reason, detail }: PrintJobView): string {
 /** Why a job waits, has failed or is unknown, and what to do; null for nothing. */
 export function jobTrouble(job: PrintJobView, printers: readonly PrinterView[]): Fault | null {
   const { reason } = job;
-  if (reason !== null) return { code: reason, words: () => messages.print.reasons[reason](detailOf(job)) };
+  if (reason !== null) return { code: reason, words: () => messages.print.reasons[reason](detailText(job)) };
   const printer = printers.find(({ name }) => name === job.printer);
   if (!isOnItsWay(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
   const { state } = printer;
@@ -54,8 +54,8 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [said, setSaid] = useState<Fault | null>(null);
   const [voiding, setVoiding] = useState(false);
   const sale = useSaleView(voiding ? job.sale : null);
-  const fail = (error: unknown) => setSaid(faultOf(error));
-  const answer = (word: PrintAnswerKind) => call('printAnswer', { id: job.id, answer: word }).then(() => setSaid(null), fail);
+  const fail = (error: unknown) => setSaid(errorToFault(error));
+  const response = (word: PrintAnswerKind) => call('printAnswer', { id: job.id, answer: word }).then(() => setSaid(null), fail);
   const trouble = jobTrouble(job, printers);
   const copy = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
@@ -83,7 +83,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={fail} />}
-        <JobActions job={job} claimed={claimed} onAnswer={(word) => void answer(word)} onVoid={() => setVoiding(true)} />
+        <JobActions job={job} claimed={claimed} onResponse={(word) => void response(word)} onVoid={() => setVoiding(true)} />
       </div>
       {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(false)} />}
     </li>
@@ -93,13 +93,13 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
 interface JobActionsProps {
   readonly job: PrintJobView;
   readonly claimed: boolean;
-  readonly onAnswer: (word: PrintAnswerKind) => void;
+  readonly onResponse: (word: PrintAnswerKind) => void;
   readonly onVoid: () => void;
 }
 
-function JobActions({ job, claimed, onAnswer, onVoid }: JobActionsProps) {
+function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
   const action = (word: PrintAnswerKind, label: string, primary = false) => (
-    <button type="button" className={`button ${primary ? 'button-primary' : ''}`} onClick={() => onAnswer(word)}>
+    <button type="button" className={`button ${primary ? 'button-primary' : ''}`} onClick={() => onResponse(word)}>
       {label}
     </button>
   );

@@ -7,7 +7,7 @@ import { centsPerUnit } from '../../shared/domain/money';
 import { useSettings } from '../api/useSettings';
 import { language, messages } from '../messages';
 import { money } from '../ui/format';
-import { type Bars, barsOf, tickTexts } from './hours';
+import { type Bars, tickTexts, toBars } from './hours';
 
 const HEIGHT_PX = 220;
 /** Fits an A4 page. */
@@ -32,14 +32,14 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const place = useRef<HTMLDivElement>(null);
   const [{ theme }] = useSettings();
   const words = language();
-  const bars = useMemo(() => barsOf(hours, timeZone), [hours, timeZone]);
+  const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts and colours are other ones with another language and theme
   useEffect(() => {
     const element = place.current;
     if (element === null) return undefined;
     const { unit, from, tickets, cents } = bars;
     const chart = new uPlot(
-      optionsOf(unit, element.clientWidth, timeZone, currency, getComputedStyle(document.documentElement)),
+      chartOptions(unit, element.clientWidth, timeZone, currency, getComputedStyle(document.documentElement)),
       [from, tickets, cents.map((value) => value / centsPerUnit(currency))],
       element,
     );
@@ -83,7 +83,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
 }
 
 /** Read for each drawing, because the theme can change. */
-function optionsOf(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
+function chartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
   const colour = (name: string) => () => resolved(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;
   const axis = { stroke: colour('--ink-quiet'), font, grid: { stroke: colour('--line'), width: 1, dash: [3, 5] }, ticks: { show: false } };

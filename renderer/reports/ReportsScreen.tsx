@@ -8,7 +8,7 @@ import { siteTime } from '../api/siteTime';
 import { useNow } from '../api/useNow';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, eventOptions, Picker } from '../features/Picker';
-import { DayField, SPANS, type SpanChoice, spanChosen, timeOf } from '../features/span';
+import { DayField, resolveSpan, SPANS, type SpanChoice, spanChosen } from '../features/span';
 import { messages } from '../messages';
 import { FaultLine } from '../ui/Fault';
 import { dayText, fullDate, hourText, money, number } from '../ui/format';
@@ -22,7 +22,7 @@ const CLOCK_MS = 30_000;
 export function ReportsScreen({ view }: { view: KioskView }) {
   const [time, setTime] = useState<SpanChoice>({ span: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
-  const query = queryOf(time, event, view.site.timeZone);
+  const query = buildQuery(time, event, view.site.timeZone);
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_MS);
   const { currency, timeZone } = view.site;
@@ -129,9 +129,9 @@ function Tile({ label, value }: { label: string; value: string }) {
   );
 }
 
-function queryOf(time: SpanChoice, event: string, timeZone: string): ReportQuery {
+function buildQuery(time: SpanChoice, event: string, timeZone: string): ReportQuery {
   return {
-    ...timeOf(time, siteTime(), timeZone),
+    ...resolveSpan(time, siteTime(), timeZone),
     ...(event === ALL ? {} : { event }),
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { barsOf, tickTexts } from './hours';
+import { tickTexts, toBars } from './hours';
 
 const HOUR = 3_600_000;
 const ZONE = 'America/Los_Angeles';
@@ -17,7 +17,7 @@ const seconds = (iso: string) => Date.parse(iso) / 1_000;
 
 describe('bars by the hour', () => {
   it('subtract refunds, and fill gaps with 0', () => {
-    const bars = barsOf([hour(10, 3), hour(12, 5, 2), hour(15, 1)], 'UTC');
+    const bars = toBars([hour(10, 3), hour(12, 5, 2), hour(15, 1)], 'UTC');
     expect(bars.unit).toBe('hour');
     expect(bars.from).toEqual([10, 11, 12, 13, 14, 15].map((n) => n * 3_600));
     expect(bars.tickets).toEqual([3, 0, 3, 0, 0, 1]);
@@ -25,16 +25,16 @@ describe('bars by the hour', () => {
   });
 
   it('have empty ones around them if there are few', () => {
-    const bars = barsOf([hour(10, 3)], 'UTC');
+    const bars = toBars([hour(10, 3)], 'UTC');
     expect(bars.from).toEqual([7, 8, 9, 10, 11, 12].map((n) => n * 3_600));
     expect(bars.tickets).toEqual([0, 0, 0, 3, 0, 0]);
-    expect(barsOf([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
+    expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });
   });
 });
 
 describe('bars of a season', () => {
   it('are days of the site, also with 23 or 25 hours', () => {
-    const bars = barsOf(
+    const bars = toBars(
       [
         sold('2026-10-30T23:00:00-07:00', 1),
         sold('2026-10-31T23:00:00-07:00', 2),
@@ -56,7 +56,7 @@ describe('bars of a season', () => {
 
   it('are not too many, and include all sales', () => {
     const hours = Array.from({ length: 900 }, (_, at) => hour(5 * at, 1));
-    const bars = barsOf(hours, ZONE);
+    const bars = toBars(hours, ZONE);
     expect(bars.from.length).toBeLessThan(200);
     expect(bars.tickets.reduce((sum, n) => sum + n, 0)).toBe(900);
     expect(bars.cents.reduce((sum, n) => sum + n, 0)).toBe(90_000);

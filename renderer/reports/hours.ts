@@ -1,5 +1,5 @@
 import type { Figures } from '../../shared/api/reports';
-import { dayOf } from '../../shared/domain/day';
+import { dayRange } from '../../shared/domain/day';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
@@ -26,16 +26,16 @@ interface Bar {
 type Hour = Figures & { readonly from: number };
 
 /** Prepares hours for the chart: subtracts refunds, and adds a 0 for each hour or day without sales in between. */
-export function barsOf(hours: readonly Hour[], timeZone: string): Bars {
+export function toBars(hours: readonly Hour[], timeZone: string): Bars {
   const span = hours.length === 0 ? 0 : (hours.at(-1)!.from - hours[0]!.from) / MS_PER_HOUR;
   const unit = span > HOURLY_MAX ? 'day' : 'hour';
   // A day may have 23 or 25 hours.
-  const startOf = (at: number) => (unit === 'hour' ? at : dayOf(at, timeZone, 0).from);
-  const before = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayOf(at, timeZone, 1).from);
-  const after = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayOf(at, timeZone, 0).to);
+  const barStart = (at: number) => (unit === 'hour' ? at : dayRange(at, timeZone, 0).from);
+  const before = (at: number) => (unit === 'hour' ? at - MS_PER_HOUR : dayRange(at, timeZone, 1).from);
+  const after = (at: number) => (unit === 'hour' ? at + MS_PER_HOUR : dayRange(at, timeZone, 0).to);
   const bars: Bar[] = [];
   for (const { from, tickets, backTickets, cents, backCents } of hours) {
-    const at = startOf(from);
+    const at = barStart(from);
     for (let last = bars.at(-1); last !== undefined && last.at < at; last = bars.at(-1)) bars.push(empty(Math.min(after(last.at), at)));
     if (bars.length === 0) bars.push(empty(at));
     const bar = bars.at(-1)!;

@@ -1,7 +1,7 @@
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { useAction } from '../api/useAction';
 import { NetworkDialog } from '../features/NetworkDialog';
-import { isAlone } from '../features/offline';
+import { isOffline } from '../features/offline';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { FaultLine } from '../ui/Fault';
@@ -18,7 +18,7 @@ export function CorrectDialog({ sale, view, onClose }: CorrectDialogProps) {
   const correct = async (kind: 'cash' | 'card') => {
     if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
   };
-  if (isAlone(view) && !busy && fault === null) return <NetworkDialog title={messages.sales.correct} onClose={onClose} />;
+  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={messages.sales.correct} onClose={onClose} />;
   return (
     <Dialog title={messages.sales.correct} onClose={onClose}>
       <p>{messages.sales.correctText}</p>

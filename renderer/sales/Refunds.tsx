@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { DueRefund, RefundsAnswer } from '../../shared/commands/refunds';
+import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useSaleView } from '../api/queries';
 import { VoidDialog } from '../features/VoidDialog';
@@ -37,10 +37,10 @@ export function Refunds({ view }: { view: KioskView }) {
   );
 }
 
-function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
+function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
   const [chosen, setChosen] = useState<DueRefund | null>(null);
   const sale = useSaleView(chosen?.sale ?? null);
-  const nameOf = (event: string) => view.events.find(({ id }) => id === event)?.name ?? event;
+  const eventName = (event: string) => view.events.find(({ id }) => id === event)?.name ?? event;
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
@@ -55,7 +55,7 @@ function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
                 <span>
                   {[
                     messages.result.sale(one.sale),
-                    nameOf(one.event),
+                    eventName(one.event),
                     messages.sales.tickets(ticketRanges(one.tickets), one.tickets.length),
                   ].join(' · ')}
                 </span>
@@ -82,7 +82,7 @@ function RefundList({ due, view }: { due: RefundsAnswer; view: KioskView }) {
 }
 
 /** Null while no event is cancelled, or before the first answer. */
-function useRefunds({ events }: KioskView): RefundsAnswer | null {
+function useRefunds({ events }: KioskView): RefundsResponse | null {
   const { data } = useQuery({ ...routeQuery('refunds'), enabled: events.some(({ cancelled }) => cancelled) });
   return data?.ok && data.op === 'refunds' ? data : null;
 }

@@ -19,7 +19,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
   const [voiding, setVoiding] = useState(false);
   const [correcting, setCorrecting] = useState(false);
   const { currency, timeZone } = view.site;
-  const name = (id: string) => view.desk.clerks.find((clerk) => clerk.id === id)?.name ?? id;
+  const name = (id: string) => view.session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
   const { payment, undone } = sale;
   return (
     <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>

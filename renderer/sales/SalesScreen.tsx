@@ -8,7 +8,7 @@ import { siteTime } from '../api/siteTime';
 import { CsvButton } from '../features/ExportButton';
 import { saleText, soldText } from '../features/orderText';
 import { ALL, eventOptions, Picker } from '../features/Picker';
-import { DayField, SPANS, type Span, type SpanChoice, spanChosen, timeOf } from '../features/span';
+import { DayField, resolveSpan, SPANS, type Span, type SpanChoice, spanChosen } from '../features/span';
 import { useScan } from '../input/useScan';
 import { useScannerField } from '../input/useScannerField';
 import { messages } from '../messages';
@@ -46,7 +46,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
-  const filter = useMemo(() => filterOf(filters, view.site.timeZone), [filters, view.site.timeZone]);
+  const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
   /** A filter that is set must not be hidden. */
   const isNarrow = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
   const search = useSearch(filter);
@@ -108,7 +108,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         {(more || isNarrow) && (
           <>
             <Picker label={messages.sales.clerk} value={filters.clerk} onValue={(clerk) => set({ clerk })} all={messages.sales.all}>
-              {view.desk.clerks.map(({ id, name }) => ({ value: id, label: name }))}
+              {view.session.clerks.map(({ id, name }) => ({ value: id, label: name }))}
             </Picker>
             <Picker label={messages.sales.kiosk} value={filters.kiosk} onValue={(kiosk) => set({ kiosk })} all={messages.sales.all}>
               {view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }))}
@@ -155,7 +155,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           {shown === null ? (
             <div className="empty">
               <p>{messages.sales.choose}</p>
-              {allows(view.desk, ['reports']) && <CsvButton what={{ what: 'sales', query: filter }} />}
+              {allows(view.session, ['reports']) && <CsvButton what={{ what: 'sales', query: filter }} />}
             </div>
           ) : (
             <SaleDetails key={shown.sale} sale={shown} view={view} onPrint={onPrint} />
@@ -166,10 +166,10 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   );
 }
 
-function filterOf(filters: Filters, timeZone: string): SearchFilter {
+function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
   const { text, time, event, clerk, kiosk, payment, status } = filters;
   return {
-    ...timeOf(time, siteTime(), timeZone),
+    ...resolveSpan(time, siteTime(), timeZone),
     ...(text.trim() === '' ? {} : { text: text.trim() }),
     ...(event === ALL ? {} : { event }),
     ...(clerk === ALL ? {} : { clerk }),

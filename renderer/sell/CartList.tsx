@@ -7,7 +7,7 @@ import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { money } from '../ui/format';
-import { type Cart, priceOf, withLine } from './cart';
+import { type Cart, findPrice, withLine } from './cart';
 
 interface CartListProps {
   readonly cart: Cart;
@@ -38,7 +38,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
           const event = events.find(({ id }) => id === eventId);
           const category = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
           const name = event?.name ?? eventId;
-          const price = priceOf(line, events);
+          const price = findPrice(line, events);
           const isChosen = chosen.event === eventId && chosen.category === categoryId;
           return (
             <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isChosen}>

@@ -1,8 +1,8 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/api/responses';
-import { phaseOf } from '../../shared/domain/eventTimes';
+import { eventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/siteTime';
-import { canBeSold, type Stock, stockOf } from '../features/stock';
+import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { eventDate, fullDate, number } from '../ui/format';
 
@@ -18,9 +18,9 @@ interface EventTileProps {
 }
 
 /** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
-export function EventTile({ event, timeZone, alone, away, selected, onSelect }: EventTileProps) {
-  const stock = stockOf(event);
-  const phase = phaseOf(event, siteTime());
+export function EventTile({ event, timeZone, alone: offline, away, selected, onSelect }: EventTileProps) {
+  const stock = stockLevel(event);
+  const phase = eventPhase(event, siteTime());
   return (
     <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
       <Stub
@@ -33,7 +33,7 @@ export function EventTile({ event, timeZone, alone, away, selected, onSelect }: 
         <span className="event-stock">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
-          {stockText(event, stock, alone)}
+          {stockText(event, stock, offline)}
         </span>
         {away !== null && <span className="event-away">{away}</span>}
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
@@ -69,9 +69,9 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
   );
 }
 
-function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock, alone: boolean): string {
+function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock, offline: boolean): string {
   if (cancelled) return messages.events.phases.cancelled;
-  if (alone && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(number(remaining));
+  if (offline && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(number(remaining));
   switch (stock) {
     case 'sold_out':
       return messages.sell.soldOut;

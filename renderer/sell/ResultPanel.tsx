@@ -1,9 +1,9 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
-import { refundOf, takingsOf } from '../../shared/domain/takings';
+import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
-import { isAlone, leftHere } from '../features/offline';
+import { isOffline, leftHere } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { withHeld } from '../features/stock';
@@ -11,8 +11,8 @@ import { singleTap } from '../input/singleTap';
 import { messages } from '../messages';
 import { FaultText, refusalFault } from '../ui/Fault';
 import { money } from '../ui/format';
-import { type Cart, countOf } from './cart';
-import { offerOf, type SaleState } from './sale';
+import { type Cart, countTickets } from './cart';
+import { reducedOffer, type SaleState } from './sale';
 
 /** Longer amounts get a smaller font. */
 const AMOUNT_LETTERS = 7;
@@ -65,10 +65,10 @@ function Content({
   onDismiss,
 }: ResultPanelProps) {
   const { currency } = view.site;
-  const alone = isAlone(view);
+  const offline = isOffline(view);
   switch (state.kind) {
     case 'idle':
-      if (alone ? leftHere(view) === 0 : view.connection !== 'selling')
+      if (offline ? leftHere(view) === 0 : view.connection !== 'selling')
         return (
           <>
             <h2>{messages.result.notNow}</h2>
@@ -86,7 +86,7 @@ function Content({
       return (
         <>
           <Head icon={Hourglass} title={messages.result.selling} />
-          <p>{alone ? messages.reserve.saving : messages.result.sellingHint}</p>
+          <p>{offline ? messages.reserve.saving : messages.result.sellingHint}</p>
           <p className="result-quiet">
             {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
           </p>
@@ -96,7 +96,7 @@ function Content({
       return (
         <>
           <Head icon={Hourglass} title={messages.result.checking} />
-          <p>{alone ? messages.reserve.checking : messages.result.checkingText}</p>
+          <p>{offline ? messages.reserve.checking : messages.result.checkingText}</p>
           <button type="button" className="button" onClick={onCancel}>
             {messages.result.cancelSale}
           </button>
@@ -132,7 +132,7 @@ function Content({
       const { sold } = state;
       const progress = state.printed ? 'printed' : printing;
       const { change, kind } = sold.payment;
-      const { cash, card, rounding } = takingsOf(sold.payment, sold.total, currency);
+      const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (
         <>
           <Head icon={CircleCheckBig} title={messages.result.sold} />
@@ -146,7 +146,7 @@ function Content({
             {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(money(cash, currency))}</p>}
             {sold.items.length === 1 ? (
               <>
-                <p className="result-tickets">{ticketWords(sold.tickets)}</p>
+                <p className="result-tickets">{formatTickets(sold.tickets)}</p>
                 <p>{orderText(sold.items, view.events)}</p>
               </>
             ) : (
@@ -178,7 +178,7 @@ function Content({
     }
     case 'undone': {
       const { payment, total, sale } = state.sold;
-      const { cash, card } = refundOf(payment, total, 0, currency);
+      const { cash, card } = computeRefund(payment, total, 0, currency);
       return (
         <>
           <Head icon={Undo2} title={messages.result.undone} />
@@ -190,7 +190,7 @@ function Content({
       );
     }
     case 'refused': {
-      const offer = offerOf(state, withHeld(view.events, state.pending.order.hold));
+      const offer = reducedOffer(state, withHeld(view.events, state.pending.order.hold));
       return (
         <>
           <Head icon={CircleX} title={messages.result.refused} />
@@ -207,7 +207,7 @@ function Content({
           )}
           {!ordering && offer !== null && (
             <button type="button" className="button button-primary" disabled={view.connection !== 'selling'} onClick={() => onBegin(offer)}>
-              {offer.length === 1 ? messages.result.offer(countOf(offer)) : messages.result.offerSeveral(countOf(offer))}
+              {offer.length === 1 ? messages.result.offer(countTickets(offer)) : messages.result.offerSeveral(countTickets(offer))}
             </button>
           )}
           {!ordering && (
@@ -221,7 +221,7 @@ function Content({
   }
 }
 
-function ticketWords(tickets: readonly number[]): string {
+function formatTickets(tickets: readonly number[]): string {
   const numbers = ticketRanges(tickets);
   return tickets.length === 1 ? messages.result.ticket(numbers) : messages.result.tickets(numbers);
 }

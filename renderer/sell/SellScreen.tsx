@@ -3,7 +3,7 @@ import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
-import { eventsHere, isAlone } from '../features/offline';
+import { eventsHere, isOffline } from '../features/offline';
 import type { PrintProgress } from '../features/printStage';
 import { withHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
@@ -14,7 +14,7 @@ import { money, narrowMoney, number } from '../ui/format';
 import { awayInCart, awayOnTile } from './awayText';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
-import { type Cart, totalOf } from './cart';
+import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
@@ -22,7 +22,7 @@ import { ResultPanel } from './ResultPanel';
 import { mayBegin } from './sale';
 import { obstacleTo } from './sellCheck';
 import { Till } from './Till';
-import { cashPart, EXACT_CASH, paymentOf, type Tender, tenderOf } from './tender';
+import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
 import type { OrderDesk } from './useOrder';
 import type { Sale } from './useSale';
 
@@ -51,9 +51,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const { category, quantity, cart, hold } = order;
   const events = withHeld(eventsHere(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
-  const total = totalOf(cart);
+  const total = totalPrice(cart);
   const { currency } = view.site;
-  const obstacle = sale.unseen ? 'unseen' : obstacleTo({ ...order, view, events, event, sale: sale.state, desk: view.desk, currency });
+  const obstacle = sale.unseen
+    ? 'unseen'
+    : obstacleTo({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
   /** A sale that can't be undone without a reason or a manager. */
   const [voiding, setVoiding] = useState<string | null>(null);
   const toRefund = useSaleView(voiding);
@@ -61,13 +63,13 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const [charging, setCharging] = useState<Wanted | null>(null);
   const [opening, setOpening] = useState(false);
   const begin = (wanted: Wanted) => {
-    if (wanted.tender.kind === 'card' && totalOf(wanted.cart) > 0) setCharging(wanted);
+    if (wanted.tender.kind === 'card' && totalPrice(wanted.cart) > 0) setCharging(wanted);
     else sellNow(wanted);
   };
   const sellNow = ({ cart: wanted, tender, hold: from }: Wanted) => {
-    const expects = totalOf(wanted);
+    const expects = totalPrice(wanted);
     setCharging(null);
-    sale.begin({ items: [...wanted], payment: paymentOf(tender, expects), expects, ...(from === undefined ? {} : { hold: from }) });
+    sale.begin({ items: [...wanted], payment: toPayment(tender, expects), expects, ...(from === undefined ? {} : { hold: from }) });
     // Reset the quantity, so that a second Enter does not sell again.
     order.setCart([]);
   };
@@ -76,7 +78,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   };
   /** The customer of a refused sale still pays in the same way. */
   const refused = sale.state.kind === 'refused' ? sale.state.pending.order : null;
-  const again = refused === null ? EXACT_CASH : tenderOf(refused.payment);
+  const again = refused === null ? EXACT_CASH : toTender(refused.payment);
   /** The cart is shown instead of the last result. */
   const choosing = cart.length > 0 && mayBegin(sale.state) && !sale.unseen;
 
@@ -138,7 +140,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             key={other.id}
             event={other}
             timeZone={view.site.timeZone}
-            alone={isAlone(view)}
+            alone={isOffline(view)}
             away={awayOnTile(view, other)}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
@@ -217,7 +219,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
       {toRefund !== null && <VoidDialog sale={toRefund} view={view} onClose={() => setVoiding(null)} />}
       {charging !== null && (
         <ChargeDialog
-          amount={totalOf(charging.cart) - cashPart(charging.tender, totalOf(charging.cart))}
+          amount={totalPrice(charging.cart) - cashPart(charging.tender, totalPrice(charging.cart))}
           currency={currency}
           warning={
             obstacle !== null && charging.cart === cart ? messages.sell.obstacles[obstacle] : awayInCart(view, charging.cart, events)

@@ -3,7 +3,7 @@ import type { EventState } from '../../shared/api/responses';
 import { inCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { money } from '../ui/format';
-import { countOf, repriced, shortOf, totalOf } from './cart';
+import { countTickets, findShortage, repriced, totalPrice } from './cart';
 import { PaymentPanel } from './PaymentPanel';
 import type { Obstacle } from './sellCheck';
 import { changeDue } from './tender';
@@ -36,13 +36,13 @@ export function Till({
   onSell,
   onShift,
 }: TillProps) {
-  const n = countOf(cart);
+  const n = countTickets(cart);
   const amount = money(total, currency);
   const due = inCoins(total, currency);
   const change = changeDue(tender, due);
   const rounded = tender.kind === 'cash' && due !== total;
   const today = repriced(cart, events);
-  const short = shortOf(cart, events);
+  const short = findShortage(cart, events);
   const warning = obstacle === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
   return (
     <section className="till" aria-label={messages.sell.title}>
@@ -64,7 +64,7 @@ export function Till({
       </p>
       {obstacle === 'new_price' ? (
         <button type="button" className="button payment" onClick={() => setCart(today)}>
-          {messages.cart.newPrice(money(totalOf(today), currency))}
+          {messages.cart.newPrice(money(totalPrice(today), currency))}
         </button>
       ) : (
         <PaymentPanel tender={tender} total={total} due={due} currency={currency} onTender={setTender} />

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/api/responses';
-import { type Cart, countOf, countOfLine, countsByEvent, cutTo, hasNewPrice, repriced, totalOf, withLine } from './cart';
+import { type Cart, countOfLine, countsByEvent, countTickets, cutTo, hasNewPrice, repriced, totalPrice, withLine } from './cart';
 
 const cart: Cart = [
   { event: 'match', category: 'adult', n: 2, price: 1200 },
@@ -41,7 +41,7 @@ describe('a cart', () => {
   });
 
   it('counts all tickets, and those of each event', () => {
-    expect(countOf(cart)).toBe(6);
+    expect(countTickets(cart)).toBe(6);
     expect([...countsByEvent(cart)]).toEqual([
       ['match', 5],
       ['final', 1],
@@ -50,11 +50,11 @@ describe('a cart', () => {
 
   it('keeps the prices that the customer was told, until the clerk takes the new ones', () => {
     const told = cart.map((line) => ({ ...line, price: 1000 })).slice(0, 1);
-    expect([totalOf(told), hasNewPrice(told, events)]).toEqual([2000, true]);
+    expect([totalPrice(told), hasNewPrice(told, events)]).toEqual([2000, true]);
     const more = withLine(told, { ...told[0]!, price: 1200 }, 3);
-    expect([totalOf(more), hasNewPrice(more, events)]).toEqual([3000, true]);
+    expect([totalPrice(more), hasNewPrice(more, events)]).toEqual([3000, true]);
     const now = repriced(told, events);
-    expect([totalOf(now), hasNewPrice(now, events)]).toEqual([2400, false]);
+    expect([totalPrice(now), hasNewPrice(now, events)]).toEqual([2400, false]);
     // No longer on sale: the log refuses it.
     expect(hasNewPrice([cart[1]!], events)).toBe(false);
   });

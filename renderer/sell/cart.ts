@@ -19,7 +19,7 @@ export function withLine(cart: Cart, { event, category, price }: Omit<CartLine, 
 }
 
 /** Total number of tickets. */
-export function countOf(cart: Cart): number {
+export function countTickets(cart: Cart): number {
   return cart.reduce((sum, { n }) => sum + n, 0);
 }
 
@@ -31,13 +31,13 @@ export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
 }
 
 /** Today's price of one ticket in cents; null if the category is no longer on sale. */
-export function priceOf({ event, category }: Pick<CartLine, 'event' | 'category'>, events: readonly EventState[]): number | null {
+export function findPrice({ event, category }: Pick<CartLine, 'event' | 'category'>, events: readonly EventState[]): number | null {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.price ?? null;
 }
 
 /** The cart with today's prices. */
 export function repriced(cart: Cart, events: readonly EventState[]): Cart {
-  return cart.map((line) => ({ ...line, price: priceOf(line, events) ?? line.price }));
+  return cart.map((line) => ({ ...line, price: findPrice(line, events) ?? line.price }));
 }
 
 /** Whether a price is no longer the one that the customer was told. */
@@ -46,7 +46,7 @@ export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean 
 }
 
 /** What the customer was told, in cents. */
-export function totalOf(cart: Cart): number {
+export function totalPrice(cart: Cart): number {
   return cart.reduce((sum, { n, price }) => sum + n * price, 0);
 }
 
@@ -62,7 +62,7 @@ export function cutTo(cart: Cart, event: string, left: number): Cart {
 }
 
 /** An event with fewer tickets left than in the cart, as far as this kiosk knows. */
-export function shortOf(cart: Cart, events: readonly EventState[]): EventState | null {
+export function findShortage(cart: Cart, events: readonly EventState[]): EventState | null {
   for (const [id, n] of countsByEvent(cart)) {
     const event = events.find((other) => other.id === id);
     if (event !== undefined && n > event.remaining) return event;

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer, Reason } from '../../shared/api/responses';
+import type { Reason, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import { type PendingSale, tillSchema } from '../../shared/api/till';
 import { EMPTY_TILL } from '../../shared/constants';
-import { afterAnswer, afterChange, mayBegin, offerOf, pendingOf, type SaleState, soldOf } from './sale';
+import { afterChange, afterResponse, mayBegin, reducedOffer, type SaleState, toPendingSale, toSold } from './sale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];
 const pending: PendingSale = { id: 'w1-x', order: { items, payment: { kind: 'cash' }, expects: 6000 } };
 const selling: SaleState = { kind: 'selling', pending };
 const checking: SaleState = { kind: 'checking', pending };
-const sold: Answer = {
+const sold: Response = {
   ok: true,
   op: 'buy',
   requestId: 'w1-x',
@@ -24,29 +24,29 @@ const sold: Answer = {
   slot: 2,
 };
 
-function refusal(reason: Reason, remaining?: number): Answer {
+function refusal(reason: Reason, remaining?: number): Response {
   return { ok: false, op: 'buy', requestId: 'w1-x', reason, message: '', ...(remaining === undefined ? {} : { remaining }) };
 }
 
 describe('a sale', () => {
   it('ends as sold, refused or cancelled', () => {
-    expect(afterAnswer(pending, sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
-    expect(afterAnswer(pending, refusal('sold_out')).kind).toBe('refused');
-    expect(afterAnswer(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
+    expect(afterResponse(pending, sold)).toEqual({ kind: 'sold', sold, fresh: true, printed: false });
+    expect(afterResponse(pending, refusal('sold_out')).kind).toBe('refused');
+    expect(afterResponse(pending, refusal('cancelled'))).toEqual({ kind: 'cancelled', pending });
   });
 
   it('only blocks the next one while its outcome is unknown', () => {
     expect([selling, checking].map(mayBegin)).toEqual([false, false]);
-    const ends: SaleState[] = [{ kind: 'idle' }, afterAnswer(pending, sold), afterAnswer(pending, refusal('sold_out'))];
+    const ends: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, sold), afterResponse(pending, refusal('sold_out'))];
     expect(ends.map(mayBegin)).toEqual([true, true, true]);
   });
 
   it('offers the rest only if too few tickets are left', () => {
-    const offered = (reason: Reason, left: number) => offerOf(afterAnswer(pending, refusal(reason, left)), []);
+    const offered = (reason: Reason, left: number) => reducedOffer(afterResponse(pending, refusal(reason, left)), []);
     expect(offered('not_enough', 3)).toEqual([{ ...items[0], n: 3 }]);
     expect(offered('not_enough', 0)).toBeNull();
     expect(offered('no_majority', 3)).toBeNull();
-    expect(offerOf(selling, [])).toBeNull();
+    expect(reducedOffer(selling, [])).toBeNull();
   });
 
   it('offers an order of several events, reduced where too few are left', () => {
@@ -59,28 +59,28 @@ describe('a sale', () => {
       { id: 'demo', remaining: demo },
       { id: 'final', remaining: 9 },
     ];
-    expect(offerOf(refused, left(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
+    expect(reducedOffer(refused, left(6))).toEqual([...items, { event: 'demo', category: 'child', n: 1, price: 0 }, order.items[2]]);
     // Another kiosk gave some back meanwhile: the same order may be tried again as it is.
-    expect(offerOf(refused, left(7))).toBeNull();
+    expect(reducedOffer(refused, left(7))).toBeNull();
   });
 });
 
 describe('after a reload', () => {
-  const kept = (state: SaleState) => tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: pendingOf(state) }))).pending;
+  const kept = (state: SaleState) => tillSchema.parse(JSON.parse(JSON.stringify({ ...EMPTY_TILL, pending: toPendingSale(state) }))).pending;
 
   it('a sale in progress continues with the same request id', () => {
     expect(kept(selling)).toEqual(pending);
   });
 
   it('a finished sale is not continued', () => {
-    expect(kept(afterAnswer(pending, sold))).toBeNull();
+    expect(kept(afterResponse(pending, sold))).toBeNull();
   });
 
   it('the last sale is loaded from the log', () => {
     const line = { event: 'demo', eventName: 'Demo', starts: null, category: 'adult', categoryName: 'Adult', price: 1200, printed: [0, 0] };
     const payment = { kind: 'cash', given: 3000, change: 600, rounding: 0 };
     const view = { sale: '2.1', total: 2400, payment, items: [{ ...line, tickets: [4, 5], states: ['good', 'good'] }] };
-    expect(soldOf(view as unknown as SaleView)).toEqual({
+    expect(toSold(view as unknown as SaleView)).toEqual({
       sale: '2.1',
       total: 2400,
       payment,

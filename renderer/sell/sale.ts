@@ -1,12 +1,12 @@
-import type { Answer, EventState, Refusal } from '../../shared/api/responses';
+import type { EventState, Refusal, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { PendingSale } from '../../shared/api/till';
-import type { BuyAnswer } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/buy';
 import { invariant } from '../../shared/invariant';
 import { type Cart, countsByEvent, cutTo } from './cart';
 
 /** A sale in the log or the ledger, as the screen shows it. */
-export type Sold = Pick<BuyAnswer, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
+export type Sold = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
 
 export type SaleState =
   | { readonly kind: 'idle' }
@@ -24,22 +24,23 @@ export type SaleState =
   | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale };
 
 /** What to save for a reload: a sale without an answer. */
-export function pendingOf(state: SaleState): PendingSale | null {
+export function toPendingSale(state: SaleState): PendingSale | null {
   return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
 
 /** The state after the final response to a sale. */
-export function afterAnswer(pending: PendingSale, answer: Answer): SaleState {
-  if (!answer.ok) return answer.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: answer, pending };
-  invariant(answer.op === 'buy', `the response to a buy is that of a ${answer.op}`);
-  return { kind: 'sold', sold: answer, fresh: true, printed: false };
+export function afterResponse(pending: PendingSale, response: Response): SaleState {
+  if (!response.ok)
+    return response.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: response, pending };
+  invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
+  return { kind: 'sold', sold: response, fresh: true, printed: false };
 }
 
 /**
  * The smaller cart to offer if fewer tickets are left; null for none. The refusal only has the count of the first event that fell short.
  * For the others this kiosk's own counts are used.
  */
-export function offerOf(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
+export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
   if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
   const { refusal, pending } = state;
   const counts = countsByEvent(pending.order.items);
@@ -52,7 +53,7 @@ export function offerOf(state: SaleState, events: readonly Pick<EventState, 'id'
 }
 
 /** A sale from the log, as the screen shows it: without refunded tickets. */
-export function soldOf({ sale, slot, items, payment, unreported }: SaleView): Sold {
+export function toSold({ sale, slot, items, payment, unreported }: SaleView): Sold {
   const left = items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, place) => item.states[place] !== 'void') }))
     .filter(({ tickets }) => tickets.length > 0);
@@ -76,7 +77,7 @@ export function afterChange(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
   const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, place) => ticket === 'void' || confirmed[place]));
-  const sold = soldOf(sale);
+  const sold = toSold(sale);
   const same =
     sold.unreported === state.sold.unreported &&
     sold.tickets.length === state.sold.tickets.length &&
@@ -86,5 +87,5 @@ export function afterChange(state: SaleState, sale: SaleView): SaleState {
 
 /** Whether a new sale can begin: not before the last one has an answer. */
 export function mayBegin(state: SaleState): boolean {
-  return pendingOf(state) === null;
+  return toPendingSale(state) === null;
 }

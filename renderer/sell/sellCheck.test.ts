@@ -4,13 +4,13 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { eventsHere } from '../features/offline';
-import { canBeSold, stockOf } from '../features/stock';
+import { canBeSold, stockLevel } from '../features/stock';
 import type { SaleState } from './sale';
 import { obstacleTo, type SellSituation } from './sellCheck';
 import { EXACT_CASH } from './tender';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
-const SET_UP: SellSituation['desk'] = { state: 'set_up', clerk: null, shift: null };
+const SET_UP: SellSituation['session'] = { state: 'set_up', clerk: null, shift: null };
 const SELLING: SellSituation['view'] = { role: 'follower', connection: 'selling', why: null, reserve: null };
 const idle: SaleState = { kind: 'idle' };
 const pending = {
@@ -28,11 +28,11 @@ describe('stock', () => {
     [100, 1000, 'plenty'],
     [5, 5, 'low'],
   ])('%i of %i is %s', (remaining, capacity, stock) => {
-    expect(stockOf({ remaining, capacity, open: true })).toBe(stock);
+    expect(stockLevel({ remaining, capacity, open: true })).toBe(stock);
   });
 
   it('is closed, whatever is left', () => {
-    expect(stockOf({ remaining: 50, capacity: 100, open: false })).toBe('closed');
+    expect(stockLevel({ remaining: 50, capacity: 100, open: false })).toBe('closed');
     expect(canBeSold({ ...event, open: false })).toBe(false);
     expect(canBeSold({ ...event, remaining: 0 })).toBe(false);
     expect(canBeSold({ ...event, remaining: 1 })).toBe(true);
@@ -52,7 +52,7 @@ describe('Sell', () => {
       hold: null,
       cart: [line(1)],
       sale: idle,
-      desk: SET_UP,
+      session: SET_UP,
       tender: EXACT_CASH,
       currency: 'USD',
       ...part,
@@ -103,10 +103,10 @@ describe('Sell', () => {
   it('needs a clerk with permission and an open shift', () => {
     const clerk: ClerkView = { id: 'ann', name: 'Ann', permissions: ['sell'], active: true };
     const signedIn = { state: 'signed_in', clerk, shift: null } as const;
-    expect(check({ desk: signedIn })).toBe('no_shift');
-    expect(check({ desk: { ...signedIn, shift: {} as ShiftView } })).toBeNull();
-    expect(check({ desk: { ...signedIn, clerk: { ...clerk, permissions: ['admit'] } } })).toBe('not_permitted');
-    expect(check({ desk: { state: 'signed_out', clerk: null, shift: null } })).toBe('not_permitted');
+    expect(check({ session: signedIn })).toBe('no_shift');
+    expect(check({ session: { ...signedIn, shift: {} as ShiftView } })).toBeNull();
+    expect(check({ session: { ...signedIn, clerk: { ...clerk, permissions: ['admit'] } } })).toBe('not_permitted');
+    expect(check({ session: { state: 'signed_out', clerk: null, shift: null } })).toBe('not_permitted');
   });
 
   it('needs enough cash', () => {
@@ -118,14 +118,14 @@ describe('Sell', () => {
   it('is blocked at a kiosk that sells alone only for what its reserve can’t sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], reported: null };
     const view = { ...SELLING, connection: 'cut_off', reserve } as const;
-    const alone = (part: Partial<SellSituation>, change: Partial<EventState> = {}) =>
+    const offline = (part: Partial<SellSituation>, change: Partial<EventState> = {}) =>
       check({ view, events: eventsHere({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...part });
-    expect(alone({})).toBeNull();
-    expect(alone({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
-    expect(alone({ cart: [line(1, 'cup')] })).toBe('none_here');
-    expect(alone({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_alone');
-    expect(alone({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_alone');
-    expect(alone({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
-    expect(alone({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
+    expect(offline({})).toBeNull();
+    expect(offline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
+    expect(offline({ cart: [line(1, 'cup')] })).toBe('none_here');
+    expect(offline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_alone');
+    expect(offline({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_alone');
+    expect(offline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
+    expect(offline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
   });
 });

@@ -4,18 +4,18 @@ import type { SessionView } from '../../shared/api/session';
 import type { Hold } from '../../shared/commands/fields';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { inCoins } from '../../shared/domain/money';
-import { isAlone } from '../features/offline';
-import { stockOf } from '../features/stock';
-import { type Cart, countOf, hasNewPrice, priceOf, shortOf, totalOf } from './cart';
+import { isOffline } from '../features/offline';
+import { stockLevel } from '../features/stock';
+import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPrice } from './cart';
 import type { SaleState } from './sale';
 import { isShort, type Tender } from './tender';
 
 /** Whether this kiosk can sell, in one word. */
 export type Standing = Connection | 'alone' | 'removed' | 'faulty';
 
-export function standingOf(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): Standing {
+export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): Standing {
   if (view.role === 'removed' || view.role === 'faulty') return view.role;
-  return isAlone(view) ? 'alone' : view.connection;
+  return isOffline(view) ? 'alone' : view.connection;
 }
 
 /** Why Sell is disabled. */
@@ -53,7 +53,7 @@ export interface SellSituation {
   readonly hold: Hold | null;
   readonly holdEnded?: boolean;
   readonly sale: SaleState;
-  readonly desk: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
+  readonly session: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
   readonly tender: Tender;
   readonly currency: string;
 }
@@ -62,35 +62,46 @@ export interface SellSituation {
  * Why the cart can't be sold; null if it can. Too few tickets left is not a reason: this kiosk's count may be old, and the log decides.
  * Only a kiosk that sells alone knows its count.
  */
-export function obstacleTo({ view, events, event, cart, hold, holdEnded, sale, desk, tender, currency }: SellSituation): Obstacle | null {
+export function obstacleTo({
+  view,
+  events,
+  event,
+  cart,
+  hold,
+  holdEnded,
+  sale,
+  session,
+  tender,
+  currency,
+}: SellSituation): Obstacle | null {
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
-  const standing = standingOf(view);
+  const standing = sellingStatus(view);
   // A sale waits for the next leader.
   if (standing !== 'selling' && standing !== 'alone' && view.why?.kind !== 'electing') return standing;
   // Before there are clerks, anybody may sell and needs no shift.
-  if (desk.state !== 'set_up') {
-    if (desk.clerk?.permissions.includes('sell') !== true) return 'not_permitted';
-    if (desk.shift === null) return 'no_shift';
+  if (session.state !== 'set_up') {
+    if (session.clerk?.permissions.includes('sell') !== true) return 'not_permitted';
+    if (session.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
   if (holdEnded) return 'hold_ended';
-  const alone = standing === 'alone';
-  if (alone && hold !== null) return 'hold_alone';
+  const offline = standing === 'alone';
+  if (offline && hold !== null) return 'hold_alone';
   const wanted = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const other of wanted) {
-    const stock = stockOf(other);
-    if (alone && stock === 'sold_out') return 'none_here';
+    const stock = stockLevel(other);
+    if (offline && stock === 'sold_out') return 'none_here';
     if (stock === 'sold_out' || stock === 'closed') return stock;
   }
   if (cart.length === 0) return 'no_quantity';
-  if (cart.some((line) => priceOf(line, events) === null)) return 'not_for_sale';
-  if (alone && cart.some((line) => hasQuota(line, events))) return 'quota_alone';
-  if (alone && shortOf(cart, events) !== null) return 'few_here';
+  if (cart.some((line) => findPrice(line, events) === null)) return 'not_for_sale';
+  if (offline && cart.some((line) => hasQuota(line, events))) return 'quota_alone';
+  if (offline && findShortage(cart, events) !== null) return 'few_here';
   if (hasNewPrice(cart, events)) return 'new_price';
-  if (countOf(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
+  if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
-  return isShort(tender, inCoins(totalOf(cart), currency)) ? 'short_cash' : null;
+  return isShort(tender, inCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
 function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {

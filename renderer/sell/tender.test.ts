@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changeDue, EXACT_CASH, isShort, likelyCash, paymentOf } from './tender';
+import { changeDue, EXACT_CASH, isShort, likelyCash, toPayment } from './tender';
 
 describe('the cash given', () => {
   it('gives change only if it is more than the total', () => {
@@ -18,13 +18,13 @@ describe('the cash given', () => {
   });
 
   it('is sent to the log; a total of 0 is free', () => {
-    expect(paymentOf(EXACT_CASH, 2400)).toEqual({ kind: 'cash' });
-    expect(paymentOf({ kind: 'cash', given: 3000 }, 2400)).toEqual({ kind: 'cash', given: 3000 });
-    expect(paymentOf({ kind: 'card', cash: 0 }, 2400)).toEqual({ kind: 'card' });
-    expect(paymentOf({ kind: 'card', cash: 0 }, 0)).toEqual({ kind: 'free' });
-    expect(paymentOf({ kind: 'card', cash: 1000 }, 2400)).toEqual({ kind: 'split', cash: 1000 });
+    expect(toPayment(EXACT_CASH, 2400)).toEqual({ kind: 'cash' });
+    expect(toPayment({ kind: 'cash', given: 3000 }, 2400)).toEqual({ kind: 'cash', given: 3000 });
+    expect(toPayment({ kind: 'card', cash: 0 }, 2400)).toEqual({ kind: 'card' });
+    expect(toPayment({ kind: 'card', cash: 0 }, 0)).toEqual({ kind: 'free' });
+    expect(toPayment({ kind: 'card', cash: 1000 }, 2400)).toEqual({ kind: 'split', cash: 1000 });
     // The cart has become cheaper.
-    expect(paymentOf({ kind: 'card', cash: 1000 }, 900)).toEqual({ kind: 'card' });
+    expect(toPayment({ kind: 'card', cash: 1000 }, 900)).toEqual({ kind: 'card' });
   });
 });
 

@@ -24,14 +24,14 @@ export function cashPart(tender: Tender, total: number): number {
 }
 
 /** The payment for the log. If the total is 0, it is free. */
-export function paymentOf(tender: Tender, total: number): Payment {
+export function toPayment(tender: Tender, total: number): Payment {
   if (total === 0) return { kind: 'free' };
   if (tender.kind === 'card') return cashPart(tender, total) === 0 ? { kind: 'card' } : { kind: 'split', cash: tender.cash };
   return tender.given === null ? { kind: 'cash' } : { kind: 'cash', given: tender.given };
 }
 
 /** The selected payment of a refused order, for the next try. */
-export function tenderOf(payment: Payment): Tender {
+export function toTender(payment: Payment): Tender {
   if (payment.kind === 'card') return { kind: 'card', cash: 0 };
   if (payment.kind === 'split') return { kind: 'card', cash: payment.cash };
   return { kind: 'cash', given: payment.kind === 'cash' ? (payment.given ?? null) : null };

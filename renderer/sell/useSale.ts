@@ -4,15 +4,15 @@ import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { useSaleView } from '../api/queries';
 import { newRequestId, useAction } from '../api/useAction';
-import { isAlone } from '../features/offline';
-import { agreementOf } from '../features/standing';
+import { isOffline } from '../features/offline';
+import { replicationState } from '../features/standing';
 import { refundedText } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalFault } from '../ui/Fault';
 import { play } from '../ui/sound';
 import { toast } from '../ui/Toast';
-import { afterAnswer, afterChange, mayBegin, pendingOf, type SaleState, soldOf } from './sale';
+import { afterChange, afterResponse, mayBegin, type SaleState, toPendingSale, toSold } from './sale';
 import { keepTill, rememberedTill } from './tillMemory';
 
 export interface Sale {
@@ -44,7 +44,7 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
   const [saved, setState] = useState<SaleState | null>(resumed && { kind: 'selling', pending: resumed });
 
   const current = useSaleView(saved === null ? last : saved.kind === 'sold' ? saved.sold.sale : null);
-  if (saved === null && current?.status === 'live') setState({ kind: 'sold', sold: soldOf(current), fresh: false, printed: false });
+  if (saved === null && current?.status === 'live') setState({ kind: 'sold', sold: toSold(current), fresh: false, printed: false });
   if (saved !== null && current !== null && afterChange(saved, current) !== saved) setState(afterChange(saved, current));
   const state: SaleState =
     saved?.kind === 'selling' && buy.delayed !== null
@@ -52,14 +52,14 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
       : (saved ?? { kind: 'idle' });
 
   const enter = (next: SaleState) => {
-    keepTill({ pending: pendingOf(next), last: next.kind === 'sold' ? next.sold.sale : null });
+    keepTill({ pending: toPendingSale(next), last: next.kind === 'sold' ? next.sold.sale : null });
     setState(next);
   };
   const sell = async (pending: PendingSale) => {
     enter({ kind: 'selling', pending });
     const items = pending.order.items.map(({ event, category, n }) => ({ event, category, n }));
     const response = await buy.run({ op: 'buy', id: pending.id, ...pending.order, items });
-    if (response !== null) enter(afterAnswer(pending, response));
+    if (response !== null) enter(afterResponse(pending, response));
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, with the same request id
   useEffect(() => {
@@ -67,7 +67,7 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
   }, []);
 
   // Offline, a cancellation gets no response. Once it is saved, the sale moves to Messages, and the next one can begin.
-  const abandoned = isAlone(view) && state.kind === 'cancelling' ? state.pending : null;
+  const abandoned = isOffline(view) && state.kind === 'cancelling' ? state.pending : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each sale
   useEffect(() => {
     if (abandoned === null) return;
@@ -111,7 +111,7 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
     dismiss: () => mayBegin(state) && enter({ kind: 'idle' }),
     async undo(sale) {
       // The dialog for refunds says that this has to wait.
-      if (isAlone(view)) return true;
+      if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';
       setUndone(sale);
@@ -125,7 +125,7 @@ function useAgreed(kiosks: readonly KioskOnScreen[], slot: Slot | null): readonl
   const [seen, setSeen] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
   const ids = seen?.slot === slot ? seen.ids : [];
-  const fresh = kiosks.filter((kiosk) => agreementOf(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
+  const fresh = kiosks.filter((kiosk) => replicationState(kiosk, slot) === 'has' && !ids.includes(kiosk.id));
   if (fresh.length > 0) setSeen({ slot, ids: [...ids, ...fresh.map(({ id }) => id)] });
   return ids;
 }

@@ -3,7 +3,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { useAction } from '../api/useAction';
 import { NetworkDialog } from '../features/NetworkDialog';
-import { isAlone } from '../features/offline';
+import { isOffline } from '../features/offline';
 import { eraseCents, TillField, typeCents } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
@@ -11,7 +11,7 @@ import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { FaultLine } from '../ui/Fault';
 import { money } from '../ui/format';
-import { countedCents, piecesOf } from './cash';
+import { countedCents, denominations } from './cash';
 import { openedText } from './ShiftReport';
 
 interface CountDialogProps {
@@ -26,7 +26,7 @@ interface CountDialogProps {
 /** Counts the drawer by notes and coins, and closes its shift. The expected amount is not shown; a difference asks once more. */
 export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDialogProps) {
   const { currency } = view.site;
-  const pieces = piecesOf(currency);
+  const pieces = denominations(currency);
   /** Null until something was counted. */
   const [counts, setCounts] = useState<readonly number[] | null>(null);
   const [differs, setDiffers] = useState(false);
@@ -46,7 +46,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
     else setDiffers(true);
   };
   const words = messages.shift.count;
-  if (isAlone(view) && counts === null) return <NetworkDialog title={words.title} onClose={onClose} />;
+  if (isOffline(view) && counts === null) return <NetworkDialog title={words.title} onClose={onClose} />;
   return (
     <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : words.title} onClose={onClose}>
       {isOver || differs ? (

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domain/shifts';
-import { mightBeAlone } from '../features/offline';
+import { mightBeOffline } from '../features/offline';
 import { messages } from '../messages';
 import { logTime, money } from '../ui/format';
 import { useUnreportedCash } from './useUnreportedCash';
@@ -17,12 +17,12 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
   const cash = (cents: number) => money(cents, currency);
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return (
-    <section className="shift-report" aria-label={titleOf(shift)} data-testid="shift-report">
+    <section className="shift-report" aria-label={reportTitle(shift)} data-testid="shift-report">
       <header>
-        <h3>{titleOf(shift)}</h3>
+        <h3>{reportTitle(shift)}</h3>
         <p>
           {openedText(shift, view)}
-          {shift.closed !== null && ` ${messages.shift.closedAt(nameOf(shift.closed.clerk, view), logTime(shift.closed.at, timeZone))}`}
+          {shift.closed !== null && ` ${messages.shift.closedAt(clerkName(shift.closed.clerk, view), logTime(shift.closed.at, timeZone))}`}
         </p>
       </header>
       {shift.closed === null && <Unreported shift={shift} view={view} />}
@@ -77,7 +77,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
 /** An X report comes from the log, which lacks the sales of a kiosk that is cut off. */
 function Unreported({ shift: { kiosk, shift }, view }: ShiftReportProps) {
   const cash = useUnreportedCash(view, shift);
-  if (kiosk !== view.kiosk.id) return mightBeAlone(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
+  if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
   const sales = view.reserve?.unreported.length ?? 0;
   const more = cash ? messages.reserve.cashNotInReport(money(cash, view.site.currency)) : '';
   return (
@@ -127,14 +127,14 @@ export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftVi
 
 /** The clerk and the time of opening. */
 export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
-  return messages.shift.opened(nameOf(clerk, view), kiosk, logTime(openedAt, view.site.timeZone));
+  return messages.shift.opened(clerkName(clerk, view), kiosk, logTime(openedAt, view.site.timeZone));
 }
 
-function nameOf(id: string, { desk }: KioskView): string {
-  return desk.clerks.find((clerk) => clerk.id === id)?.name ?? id;
+function clerkName(id: string, { session }: KioskView): string {
+  return session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
 }
 
-function titleOf({ closed, shift }: ShiftView): string {
+function reportTitle({ closed, shift }: ShiftView): string {
   return closed === null ? messages.shift.x(shift) : messages.shift.z(closed.z);
 }
 

@@ -18,34 +18,34 @@ const LISTED = 50;
 
 /** The clerk's shift and drawer, with all reports. */
 export function ShiftScreen({ view }: { view: KioskView }) {
-  const { desk, site } = view;
+  const { session, site } = view;
   const [step, setStep] = useState<Step | null>(null);
   /** The shift whose drawer is being counted: the clerk's own, or one that another has left open. */
   const [counting, setCounting] = useState<ShiftView | null>(null);
   /** The shift that was just closed here, for its Z report. */
   const [closed, setClosed] = useState<number | null>(null);
   // When the clerk's next shift is opened, here or elsewhere, the screen shows that one.
-  const [newest, setNewest] = useState(desk.shift?.shift);
-  if (desk.shift !== null && desk.shift.shift !== newest) {
-    setNewest(desk.shift.shift);
+  const [newest, setNewest] = useState(session.shift?.shift);
+  if (session.shift !== null && session.shift.shift !== newest) {
+    setNewest(session.shift.shift);
     setClosed(null);
   }
   const zReport = useShift(closed);
   const counted = useShift(counting?.shift ?? null);
-  const mayList = allows(desk, ['reports']);
+  const mayList = allows(session, ['reports']);
   const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
   const [looked, setLooked] = useState<number | null>(null);
 
   const listed = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
-  const own = closed === null ? desk.shift : zReport;
+  const own = closed === null ? session.shift : zReport;
   const shown = looked === null ? own : listed(looked);
   return (
     <div className="page shift">
       <div className="page-head">
         <h2>{messages.shift.title}</h2>
         <div className="page-actions">
-          {desk.shift === null ? (
-            <button type="button" className="button button-primary" disabled={!allows(desk, ['sell'])} onClick={() => setStep('open')}>
+          {session.shift === null ? (
+            <button type="button" className="button button-primary" disabled={!allows(session, ['sell'])} onClick={() => setStep('open')}>
               {messages.shift.open}
             </button>
           ) : (
@@ -58,7 +58,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 <ArrowUpFromLine aria-hidden="true" />
                 {messages.shift.out}
               </button>
-              <button type="button" className="button button-primary" onClick={() => setCounting(desk.shift)}>
+              <button type="button" className="button button-primary" onClick={() => setCounting(session.shift)}>
                 <LockKeyhole aria-hidden="true" />
                 {messages.shift.close}
               </button>
@@ -77,7 +77,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           ) : (
             <>
               <ShiftReport shift={shown} view={view} />
-              {shown.closed === null && shown.shift !== desk.shift?.shift && desk.clerk?.permissions.includes('clerks') === true && (
+              {shown.closed === null && shown.shift !== session.shift?.shift && session.clerk?.permissions.includes('clerks') === true && (
                 <button type="button" className="button not-printed" onClick={() => setCounting(shown)}>
                   <LockKeyhole aria-hidden="true" />
                   {messages.shift.closeFor(shown.shift)}
@@ -137,8 +137,8 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       {counting !== null && (
         <CountDialog
           // Sales may go on while the drawer is counted.
-          shift={counting.shift === desk.shift?.shift ? desk.shift : (counted ?? counting)}
-          isOther={counting.shift !== desk.shift?.shift}
+          shift={counting.shift === session.shift?.shift ? session.shift : (counted ?? counting)}
+          isOther={counting.shift !== session.shift?.shift}
           view={view}
           onDone={() => {
             setCounting(null);

@@ -1,4 +1,4 @@
-import { centsOf } from '../../shared/domain/money';
+import { parseMoney } from '../../shared/domain/money';
 
 /** Notes and coins, the largest first. What is missing can be counted as another amount. */
 const PIECES: Readonly<Record<string, string>> = {
@@ -21,8 +21,8 @@ const PIECES: Readonly<Record<string, string>> = {
 const COMMON = '1000 500 200 100 50 20 10 5 2 1';
 
 /** The notes and coins of a currency, in cents. */
-export function piecesOf(currency: string): readonly number[] {
-  return (PIECES[currency] ?? COMMON).split(' ').map((text) => centsOf(text, currency)!);
+export function denominations(currency: string): readonly number[] {
+  return (PIECES[currency] ?? COMMON).split(' ').map((text) => parseMoney(text, currency)!);
 }
 
 /** What was counted: the number of each piece, then another amount in cents. */

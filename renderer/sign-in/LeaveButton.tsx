@@ -1,6 +1,6 @@
 import { Power } from 'lucide-react';
 import { useState } from 'react';
-import type { Answer } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { send } from '../api/call';
 import { windowMode } from '../api/queries';
@@ -22,13 +22,13 @@ interface LeaveButtonProps {
  * Closes a kiosk in kiosk mode, also from a locked screen. It needs the PIN of somebody who may manage kiosks. In a normal window it is
  * not shown.
  */
-export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
+export function LeaveButton({ view: { session }, className }: LeaveButtonProps) {
   const [step, setStep] = useState<Step | null>(null);
   if (windowMode() !== 'counter') return null;
   const close = () => setStep(null);
-  const end = (answer: Answer | null) => {
-    if (answer === null) close();
-    else setStep(answer.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalFault(answer) });
+  const end = (response: Response | null) => {
+    if (response === null) close();
+    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalFault(response) });
   };
   return (
     <>
@@ -37,7 +37,7 @@ export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
         <span>{messages.leave.open}</span>
       </button>
       {step?.kind === 'asked' &&
-        (desk.state === 'set_up' ? (
+        (session.state === 'set_up' ? (
           <ConfirmDialog onEnd={end} />
         ) : (
           <ApprovalDialog
@@ -70,7 +70,7 @@ export function LeaveButton({ view: { desk }, className }: LeaveButtonProps) {
 }
 
 /** Without clerks there is no PIN. */
-function ConfirmDialog({ onEnd }: { onEnd: (answer: Answer | null) => void }) {
+function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }) {
   const leave = async () => onEnd(await send(STOP));
   return (
     <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>

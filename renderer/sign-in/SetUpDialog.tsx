@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
 import { useAction } from '../api/useAction';
-import { slugOf } from '../features/slug';
+import { makeSlug } from '../features/slug';
 import { Keypad } from '../input/Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
@@ -24,7 +24,7 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
     if (!ready || busy) return;
     const action: ClerkRequest['action'] = {
       kind: 'add',
-      target: slugOf(name, [], 'manager'),
+      target: makeSlug(name, [], 'manager'),
       name: name.trim(),
       permissions: [...PERMISSIONS],
       pin,

@@ -18,9 +18,9 @@ type Failure = Extract<SignIn, { ok: false }>;
 
 /** Asks for a clerk and a PIN. A locked screen asks for the PIN of the clerk who locked it. */
 export function SignInScreen({ view }: { view: KioskView }) {
-  const { desk, kiosk } = view;
-  const active = desk.clerks.filter((clerk) => clerk.active);
-  const locked = desk.state === 'locked' ? desk.clerk : null;
+  const { session, kiosk } = view;
+  const active = session.clerks.filter((clerk) => clerk.active);
+  const locked = session.state === 'locked' ? session.clerk : null;
   const [chosen, setChosen] = useState<string | null>(locked?.id ?? (active.length === 1 ? active[0]!.id : null));
   const [pin, setPin] = useState('');
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
@@ -38,7 +38,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
         <h2>{locked === null ? messages.signIn.title : messages.signIn.locked}</h2>
         <p className="sign-in-hint">
           {locked === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(locked.name)}
-          {desk.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
+          {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
         <div className="sign-in-list">
           {active.map((one) => (

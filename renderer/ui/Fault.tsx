@@ -1,7 +1,7 @@
 import { createContext, useContext, useState } from 'react';
-import { type Said, saidOf } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { messages, type RefusalOnScreen } from '../messages';
-import { sentence } from './format';
+import { capitalize } from './format';
 
 /** An error on a screen. */
 export interface Fault {
@@ -11,13 +11,13 @@ export interface Fault {
   readonly words: () => string;
 }
 
-export function faultOfSaid(said: Said): Fault {
+export function messageToFault(said: LocalizedMessage): Fault {
   return { code: said.code, words: () => messages.said(said) };
 }
 
 /** Why a request got no answer. */
-export function faultOf(error: unknown): Fault {
-  return faultOfSaid(saidOf(error));
+export function errorToFault(error: unknown): Fault {
+  return messageToFault(describeError(error));
 }
 
 export function refusalFault(refusal: RefusalOnScreen): Fault {
@@ -36,7 +36,7 @@ export const ThisKiosk = createContext<number | null>(null);
 export function FaultText({ fault: { code, words } }: { fault: Fault }) {
   return (
     <span className="fault">
-      {sentence(words())}
+      {capitalize(words())}
       {code !== null && <FaultCode code={code} />}
     </span>
   );
@@ -57,7 +57,7 @@ export function FaultLine({ fault, className = 'job job-bad' }: { fault: Fault |
   if (fault === null) return null;
   return (
     <p key={shown.count} className={className} role="alert">
-      <FaultText fault={fault instanceof Error ? faultOf(fault) : fault} />
+      <FaultText fault={fault instanceof Error ? errorToFault(fault) : fault} />
     </p>
   );
 }

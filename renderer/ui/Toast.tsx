@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { useLayoutEffect } from './effects';
-import { type Fault, FaultText, faultOf } from './Fault';
+import { errorToFault, type Fault, FaultText } from './Fault';
 import { OpenButton } from './OpenButton';
 
 interface Outcome {
@@ -38,7 +38,7 @@ export function Toast() {
       <div ref={popover} className="toast not-printed" popover="manual">
         <p className={`job ${typeof said === 'string' ? 'job-good' : 'job-bad'}`}>
           <span data-testid="toast">{typeof said === 'string' ? said : <FaultText fault={said} />}</span>
-          {file !== undefined && <OpenButton file={file} onError={(error) => toast(faultOf(error))} />}
+          {file !== undefined && <OpenButton file={file} onError={(error) => toast(errorToFault(error))} />}
         </p>
       </div>
     </div>

@@ -88,7 +88,7 @@ export function clockTime(at: Date, timeZone: string): string {
 }
 
 /** Makes a message of the kiosk start with a capital letter. */
-export function sentence(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 

@@ -1,4 +1,4 @@
-import type { Answer, LoggedCommand, ProgressAnswer } from './responses';
+import type { LoggedCommand, ProgressResponse, Response } from './responses';
 
 /** An action counts as delayed if the clerk has not seen its outcome after this time. */
 export const DELAYED_MS = 2_000;
@@ -10,11 +10,11 @@ export type CommandView = Omit<LoggedCommand, 'result'>;
 export interface ActionView {
   readonly command: CommandView;
   /** The final response; null while the outcome is unknown. */
-  readonly response: Answer | null;
+  readonly response: Response | null;
   /** A cancellation is saved. The action may still take effect until the log has that cancellation. */
   readonly cancelling: boolean;
   /** The current step of a membership change. */
-  readonly progress: ProgressAnswer | null;
+  readonly progress: ProgressResponse | null;
 }
 
 /** The delayed actions, oldest first. The version increases with each change. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { requestSchema } from './requests';
-import type { Answer, ProgressAnswer } from './responses';
+import type { ProgressResponse, Response } from './responses';
 
 /** Longest request on the local socket, in bytes. */
 export const REQUEST_LINE_MAX = 64 * 1024;
@@ -11,5 +11,5 @@ export type EndpointRequest = z.infer<typeof endpointRequestSchema>;
 
 /** A line from a kiosk to its client. Progress may come before the answer. `currency` is that of all amounts. */
 export type EndpointReply =
-  | { readonly seq: number; readonly currency: string; readonly answer: Answer }
-  | { readonly seq: number; readonly progress: ProgressAnswer };
+  | { readonly seq: number; readonly currency: string; readonly answer: Response }
+  | { readonly seq: number; readonly progress: ProgressResponse };

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 import type { Access } from './access';
 import type { ElsewhereSale } from './printing';
 import type { SaleRef } from './service';
@@ -22,7 +22,7 @@ export type RouteArgument<R extends Route> = Parameters<R['handle']>[0];
 export type RouteResult<R extends Route> = Awaited<ReturnType<R['handle']>>;
 
 /** Errors are returned as values, because IPC would change their class. */
-export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: Said };
+export type IpcReply = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: LocalizedMessage };
 
 /** The whole result of a route, or a JSON Patch (RFC 6902) to the result of the previous update. */
 export type Update = { readonly result: object } | { readonly patch: readonly object[] };

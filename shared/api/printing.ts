@@ -1,4 +1,4 @@
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 import type { SaleRef } from './service';
 
 /**
@@ -85,7 +85,7 @@ export interface PrintJobView {
   readonly state: PrintState;
   readonly reason: PrintReason | null;
   /** A message of the kiosk, or text of the spooler or the system; null for none. */
-  readonly detail: Said | string | null;
+  readonly detail: LocalizedMessage | string | null;
   /** The PDF file, if it was printed to a folder. */
   readonly file: string | null;
   /** ms since 1970, by this kiosk's clock. */

@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
-import type { GoodAnswer, GoodResult } from '../commands';
+import type { GoodResult, OkResponse } from '../commands';
 import type { EventAction } from '../commands/event';
 import type { Hold, RequestId } from '../commands/fields';
 import type { HoldAction } from '../commands/hold';
@@ -9,7 +9,7 @@ import type { Permission } from '../constants';
 import type { Paid } from '../domain/payment';
 import type { Note, Numbers } from '../domain/reserves';
 import type { CategorySpec, EventSpec } from '../domain/site';
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 import type { Command, HeldBack, Value } from '../log/values';
 
 /** Why an applied command was refused. This is final, and the same at every kiosk. */
@@ -101,7 +101,7 @@ export type CommandResult =
       readonly reason: AppliedReason;
       readonly message: string;
       /** The message as code and values, for a window in another language. */
-      readonly said: Said;
+      readonly said: LocalizedMessage;
       readonly remaining?: number;
       /** lent: the reserves that are recalled. */
       readonly reserves?: readonly string[];
@@ -112,7 +112,7 @@ export type CommandResult =
       readonly duplicate?: true;
     };
 
-export interface ProgressAnswer {
+export interface ProgressResponse {
   readonly ok: true;
   readonly op: 'add_kiosk' | 'change';
   readonly requestId: RequestId;
@@ -254,7 +254,7 @@ export interface Refusal {
   readonly reason: Reason;
   readonly message: string;
   /** The message as code and values, for a window in another language. Absent if only clients see it. */
-  readonly said?: Said;
+  readonly said?: LocalizedMessage;
   /** not_permitted: a manager with this permission can approve it with a PIN. */
   readonly needs?: Permission;
   readonly remaining?: number;
@@ -267,13 +267,13 @@ export interface Refusal {
 }
 
 /** The final answer to a request. */
-export type Answer = GoodAnswer | Refusal;
+export type Response = OkResponse | Refusal;
 
 /** Exit status of the client for an answer. A prompt exits with the highest one. */
-export function exitStatus(answer: Answer): 0 | 1 | 2 | 3 | 4 {
-  if (answer.ok) return 0;
-  if (answer.reason === 'bad_request') return 2;
-  if (answer.reason === 'unreachable') return 3;
-  if (answer.reason === 'timeout') return 4;
+export function exitStatus(response: Response): 0 | 1 | 2 | 3 | 4 {
+  if (response.ok) return 0;
+  if (response.reason === 'bad_request') return 2;
+  if (response.reason === 'unreachable') return 3;
+  if (response.reason === 'timeout') return 4;
   return 1;
 }

@@ -1,11 +1,11 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 import type { Command } from '../log/values';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
-import type { Answer, EventState, LogEntryView, ProgressAnswer, Role, SoldItem } from './responses';
+import type { EventState, LogEntryView, ProgressResponse, Response, Role, SoldItem } from './responses';
 import type { Approval, SessionView } from './session';
 
 /** Whether a kiosk can sell. starting: it has just started, and does not know yet whom it reaches. */
@@ -18,14 +18,14 @@ export type FoundingWait =
   | { readonly kind: 'no_sales' }
   | { readonly kind: 'founding'; readonly awaited: readonly KioskId[] }
   /** The founders have signed different lists. */
-  | { readonly kind: 'disagreement'; readonly said: Said };
+  | { readonly kind: 'disagreement'; readonly said: LocalizedMessage };
 
 /** Why a kiosk can't sell. `notSellingText` makes a sentence of it. */
 export type NotSelling =
   | FoundingWait
-  | { readonly kind: 'problem'; readonly said: Said }
+  | { readonly kind: 'problem'; readonly said: LocalizedMessage }
   /** It waits for the network, the clock or a port, and continues by itself. */
-  | { readonly kind: 'hindrance'; readonly said: Said }
+  | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
   | { readonly kind: 'removed'; readonly slot: Slot }
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
@@ -89,7 +89,7 @@ export interface KioskView {
   readonly events: readonly EventState[];
   readonly kiosks: readonly KioskOnScreen[];
   /** Who is signed in at this kiosk's window. */
-  readonly desk: SessionView;
+  readonly session: SessionView;
   readonly applied: Slot;
   readonly runtime: string;
   readonly appVersion: string;
@@ -104,7 +104,7 @@ export interface KioskView {
   /** Why this kiosk has failed; null if it has not. */
   readonly problem: string | null;
   /** What the operator should correct. The kiosk sells nevertheless. */
-  readonly warnings: readonly Said[];
+  readonly warnings: readonly LocalizedMessage[];
   /** Who holds which numbers, as far as the log is known here. */
   readonly reserves: readonly ReserveView[];
   /** Null if this kiosk has never asked for a reserve. */
@@ -186,7 +186,7 @@ export interface KioskService {
    * Carries out a request if the actor may make it. Never throws: a refusal is an answer. `exit` and `stop` are answered first. A clerk's
    * change never times out: it resolves when its outcome is final.
    */
-  handle(request: Request, actor: Actor, onProgress?: (progress: ProgressAnswer) => void): Promise<Answer>;
+  handle(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response>;
   view(): KioskView;
   /** Calls the listener after changes of the view. Returns a function that ends the subscription. */
   subscribe(listener: (view: KioskView) => void): () => void;

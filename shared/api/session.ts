@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ClerkView, clerkIdSchema } from '../domain/clerks';
 import type { ShiftView } from '../domain/shifts';
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 
 /** Who is signed in at a kiosk's window, and what the sign-in screen needs. */
 export interface SessionView {
@@ -30,7 +30,7 @@ export type SignIn =
       readonly ok: false;
       readonly reason: 'wrong_pin' | 'unknown_clerk' | 'wait' | 'faulty';
       readonly message: string;
-      readonly said: Said;
+      readonly said: LocalizedMessage;
       /** After too many wrong PINs: milliseconds until the next one is checked. */
       readonly waitMs?: number;
     };

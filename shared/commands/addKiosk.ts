@@ -23,5 +23,5 @@ export const addKiosk = {
     const { positional, options } = split(words, CHANGING_OPTIONS);
     return { op: 'add_kiosk', ...kioskAndAddress('add_kiosk', positional), ...requestOptions(options) };
   },
-  answerText: change.answerText,
+  formatResponse: change.formatResponse,
 } as const satisfies Definition;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Gate } from '../domain/gate';
 import { nameIdSchema } from '../domain/site';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { codeSchema, commandFields, requestFields, saleIdSchema, saleSecretSchema } from './fields';
 import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';
 
@@ -79,7 +79,7 @@ export const admit = {
       ...requestOptions(options),
     };
   },
-  answerText: ({ action, number, event, sale, check, inside, requestId, unreported }: AnswerOf<AdmitResult>) =>
+  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported }: ResponseTo<AdmitResult>) =>
     `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${inside} inside (${requestId})`,
   logged: ({ action, sale, event, number }: AdmitCommand) => ({ sale, event, number, change: action }),
   loggedResult: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),

@@ -4,8 +4,8 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
 import { plainMoney } from '../domain/money';
 import { centsSchema, type Paid, type Payment, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
-import { ticketWords } from '../i18n/ticketText';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import { formatTickets } from '../i18n/ticketText';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './fields';
 import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
 import { numeral, quoted } from './typedText';
@@ -73,7 +73,7 @@ export interface BuyResult extends Applied<'buy'> {
   /** It was sold from this kiosk's reserve, and the log does not have it yet. `remaining` and `slot` are those of the reserve. */
   readonly unreported?: true;
 }
-export interface BuyAnswer extends AnswerOf<BuyResult> {
+export interface BuyResponse extends ResponseTo<BuyResult> {
   /** Event of the first item. */
   readonly event: string;
   /** All numbers, in the order of the items. */
@@ -100,13 +100,13 @@ export const buy = {
       else lines.at(-1)!.push(word);
     }
     if (lines.length > MAX_ITEMS_PER_BUY) throw new ParseError(`one buy takes at most ${MAX_ITEMS_PER_BUY} lines, not ${lines.length}`);
-    const items = lines.map(itemOf);
+    const items = lines.map(parseItem);
     const sum = items.reduce((before, item) => before + item.n, 0);
     if (sum > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(String(sum)));
-    return { op: 'buy', items, ...paymentOf(options, currency), ...holdOf(options), ...requestOptions(options) };
+    return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...requestOptions(options) };
   },
-  answerText({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyAnswer, currency): string {
-    const sold = items.map((item) => `${ticketWords(item.tickets)} ${item.event}/${item.category}`).join(' + ');
+  formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
+    const sold = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
     return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   logged: ({ items }: BuyCommand) => ({ n: items.reduce((sum, item) => sum + item.n, 0), event: items[0]!.event, items }),
@@ -122,12 +122,12 @@ export const buy = {
   /** Each event counts its own tickets, so with several events each one is named. */
   doneText({ result: { sale, tickets = [], items = [] } }): string {
     const events = new Set(items.map(({ event }) => event));
-    if (events.size <= 1) return `sale ${sale}, ${ticketWords(tickets)}`;
-    return `sale ${sale}, ${items.map((item) => `${item.event} ${ticketWords(item.tickets)}`).join(', ')}`;
+    if (events.size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
+    return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;
   },
 } as const satisfies LoggedDefinition;
 
-function itemOf([count, what, ...more]: readonly string[], index: number): BuyRequest['items'][number] {
+function parseItem([count, what, ...more]: readonly string[], index: number): BuyRequest['items'][number] {
   if (count === undefined)
     throw new ParseError(
       index === 0
@@ -155,12 +155,12 @@ function eventCategory(text: string): { event: string; category?: string } {
   return category === undefined ? { event } : { event, category: name(category, 'category') };
 }
 
-function holdOf(options: ReadonlyMap<string, string>): { hold?: string } {
+function parseHold(options: ReadonlyMap<string, string>): { hold?: string } {
   const hold = options.get('hold');
   return hold === undefined ? {} : { hold: holdId(hold) };
 }
 
-function paymentOf(options: ReadonlyMap<string, string>, currency: string | null): { payment?: Payment; expects?: number } {
+function parsePayment(options: ReadonlyMap<string, string>, currency: string | null): { payment?: Payment; expects?: number } {
   const pay = options.get('pay');
   const given = options.get('given');
   const expects = options.get('expects');

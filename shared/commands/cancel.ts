@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { SoldItem } from '../api/responses';
-import { backText, ticketWords } from '../i18n/ticketText';
-import type { AnswerOf, Applied, LoggedDefinition, Needed } from './definition';
+import { backText, formatTickets } from '../i18n/ticketText';
+import type { Applied, LoggedDefinition, Needed, ResponseTo } from './definition';
 import { commandFields, type RequestId, requestFields, requestIdSchema } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
@@ -19,7 +19,7 @@ export interface CancelResult extends Applied<'cancel'> {
   /** The tickets that went back to the pool. */
   readonly items: readonly SoldItem[];
 }
-export interface CancelAnswer extends AnswerOf<CancelResult> {
+export interface CancelResponse extends ResponseTo<CancelResult> {
   readonly tickets: readonly number[];
 }
 
@@ -53,10 +53,10 @@ export const cancel = {
     if (given.id === target) throw new ParseError('a request can not give itself up: leave out --id, or take another');
     return { op: 'cancel', target, ...given };
   },
-  answerText: ({ target, sale, tickets, requestId }: CancelAnswer) =>
+  formatResponse: ({ target, sale, tickets, requestId }: CancelResponse) =>
     sale === null
       ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
-      : `${target} is cancelled: sale ${sale} is undone, ${ticketWords(tickets)} back in the pool (${requestId})`,
+      : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
   logged: ({ target }: CancelCommand) => ({ target }),
   loggedResult: ({ sale, items }: CancelResult) => ({
     ...(sale === null ? {} : { sale }),

@@ -39,7 +39,7 @@ const command = z.strictObject({
 export type Change = z.infer<typeof changeSchema>;
 export type ChangeRequest = z.infer<typeof request>;
 export type ChangeCommand = z.infer<typeof command>;
-export interface ChangeAnswer {
+export interface ChangeResponse {
   readonly ok: true;
   readonly op: 'add_kiosk' | 'change';
   readonly requestId: RequestId;
@@ -72,7 +72,7 @@ export const change = {
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
     return { op: 'change', change: kind, ...kioskAndAddress(`change ${kind}`, positional), ...requestOptions(options) };
   },
-  answerText: ({ kiosk, members, inForce, requestId }: ChangeAnswer) =>
+  formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
   logged: ({ change: { kind, kiosk, ...to } }: ChangeCommand) => ({
     change: `${kind} ${kiosk}${kind === 'address' && 'host' in to ? ` ${to.host}:${to.port}` : ''}`,

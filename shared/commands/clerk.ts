@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { LoggedAction } from '../api/responses';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, NAME_LETTERS_MAX, notThat, one, ParseError, requestOptions, split, titled } from './parsing';
 import { quoted } from './typedText';
@@ -97,7 +97,7 @@ export const clerk = {
         throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${notThat(kind)}`);
     }
   },
-  answerText: ({ clerk: id, requestId }: AnswerOf<ClerkResult>) => `clerk ${id}: done (${requestId})`,
+  formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
   logged: ({ action }: ClerkCommand) => ({ change: actionText(action), action: { op: 'clerk', action: withoutPin(action) } }),
   loggedResult: (_: ClerkResult) => ({}),
   askedText: ({ change }) => `clerk ${change}`,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
 
 const fields = {
@@ -30,7 +30,7 @@ export const confirm = {
   notDone: 'noted',
   request,
   command,
-  answerText: ({ sale, requestId }: AnswerOf<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
+  formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
   logged: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
     sale,
     n: tickets.length,

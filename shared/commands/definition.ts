@@ -29,7 +29,7 @@ export interface Definition {
   /** @throws ParseError */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
   /** The answer as text. */
-  readonly answerText: (answer: never, currency: string) => string;
+  readonly formatResponse: (response: never, currency: string) => string;
 }
 
 /** A command that is written to the log. `main/tickets/commands` applies it. */
@@ -64,4 +64,4 @@ export interface Applied<Op extends string> {
 }
 
 /** The answer to a request, made from the result in the log. */
-export type AnswerOf<Result> = Omit<Result, 'duplicate'> & { readonly requestId: RequestId };
+export type ResponseTo<Result> = Omit<Result, 'duplicate'> & { readonly requestId: RequestId };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
 import { plainMoney } from '../domain/money';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
   CHANGING_OPTIONS,
@@ -102,8 +102,8 @@ export const event = {
     const action = changing ? detailed(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...requestOptions(options) };
   },
-  answerText: ({ event: id, requestId }: AnswerOf<EventResult>) => `event ${id}: done (${requestId})`,
-  logged: ({ action }: EventCommand) => ({ event: idOf(action), action: { op: 'event', action } }),
+  formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
+  logged: ({ action }: EventCommand) => ({ event: actionEventId(action), action: { op: 'event', action } }),
   loggedResult: (_: EventResult) => ({}),
   askedText: ({ action }, currency) => `event ${action?.op === 'event' ? actionText(action.action, currency) : ''}`,
   doneText: () => 'ok',
@@ -134,7 +134,7 @@ function detailed(
       }),
     );
   const keep = options.get('keep');
-  const settings = { ...reentryOf(options), ...(keep === undefined ? {} : { keep: whole(keep, '--keep', 0, MAX_KEEP) }) };
+  const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: whole(keep, '--keep', 0, MAX_KEEP) }) };
   const changed = times((given, option) => (given === 'none' ? null : time(given, option)));
   const capacity = size === undefined ? undefined : whole(size, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
@@ -172,7 +172,7 @@ function detailed(
 }
 
 /** Whether people may leave and come back. */
-function reentryOf(options: ReadonlyMap<string, string>): { reentry?: boolean } {
+function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean } {
   const given = options.get('reentry');
   if (given === undefined) return {};
   if (given !== 'yes' && given !== 'no') throw new ParseError(`--reentry is yes or no, not ${quoted(given)}`);
@@ -203,12 +203,12 @@ function time(text: string, option: string): string {
   return parsed.data;
 }
 
-function idOf(action: EventAction): string {
+function actionEventId(action: EventAction): string {
   return action.kind === 'create' ? action.event.id : action.event;
 }
 
 function actionText(action: EventAction, currency: string): string {
-  const head = `${action.kind} ${idOf(action)}`;
+  const head = `${action.kind} ${actionEventId(action)}`;
   switch (action.kind) {
     case 'open':
     case 'close':

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { nameIdSchema } from '../domain/site';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, holdSchema, recallFields, requestFields, saleIdSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
 import { quoted } from './typedText';
@@ -83,7 +83,7 @@ export const hold = {
     const named = event === undefined ? {} : { event: name(event, 'event') };
     return { op: 'hold', action: { kind: 'make', ...named, n: tickets, for: text, until: time }, ...requestOptions(options) };
   },
-  answerText: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: AnswerOf<HoldResult>) =>
+  formatResponse: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${tickets} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
   logged: ({ action }: HoldCommand) => ({ action: { op: 'hold', action } }),
   loggedResult: ({ hold: id }: HoldResult) => ({ hold: id }),

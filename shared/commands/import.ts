@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { reserveSaleSchema } from '../domain/reserves';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 import { type Report, reportText } from './settle';
@@ -30,7 +30,7 @@ export const importLedger = {
     if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
     return { op: 'import', file: positional.join(' '), ...requestOptions(options) };
   },
-  answerText: (answer: AnswerOf<ImportResult>) => `imported: ${reportText(answer)} (${answer.requestId})`,
+  formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
   logged: (_: ImportCommand) => ({}),
   loggedResult: ({ sales, notes }: ImportResult) => ({ sales, notes }),
   askedText: () => 'import',

@@ -60,7 +60,7 @@ type Known = (typeof COMMANDS)[number];
 type KnownLogged = (typeof LOGGED_COMMANDS)[number];
 
 /** All answers except refusals. */
-export type GoodAnswer = Parameters<Known['answerText']>[0];
+export type OkResponse = Parameters<Known['formatResponse']>[0];
 /** All results except refusals. */
 export type GoodResult = Parameters<KnownLogged['loggedResult']>[0];
 
@@ -68,11 +68,11 @@ const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) 
 const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
 
 /** Its functions only take values of the same `op`. The compiler can't check that, so callers write `as never`. */
-export function definitionOf(op: Known['op']): Definition {
+export function findDefinition(op: Known['op']): Definition {
   return byOp.get(op)!;
 }
 
-export function loggedDefinitionOf(op: KnownLogged['op']): EntryDefinition {
+export function findLoggedDefinition(op: KnownLogged['op']): EntryDefinition {
   return loggedByOp.get(op)!;
 }
 

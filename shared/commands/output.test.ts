@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Answer, LogEntryView, LoggedCommand } from '../api/responses';
+import type { LogEntryView, LoggedCommand, Response } from '../api/responses';
 import { ticketRanges } from '../i18n/ticketText';
 import { HELP_TEXT } from './commandLine';
-import { answerText, entryLine, progressText, showLines } from './output';
-import { type ShowAnswer, show } from './show';
+import { entryLine, formatResponse, progressText, showLines } from './output';
+import { type ShowResponse, show } from './show';
 
 const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 
@@ -42,7 +42,7 @@ const FOUNDING: LogEntryView = {
   inForce: 1,
 };
 
-const SHOW: ShowAnswer = {
+const SHOW: ShowResponse = {
   ok: true,
   op: 'show',
   confirmed: true,
@@ -59,7 +59,7 @@ describe('show', () => {
       '2  1.0.2  kiosk 1   buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)',
     ];
     expect([...showLines(SHOW, 'USD')]).toEqual(text);
-    expect(answerText(SHOW, 'USD')).toBe(text.join('\n'));
+    expect(formatResponse(SHOW, 'USD')).toBe(text.join('\n'));
   });
 
   it('is made line by line', () => {
@@ -78,13 +78,15 @@ describe('show', () => {
   });
 
   it('says if the state is unconfirmed, and how old it is', () => {
-    expect(show.answerText({ ...SHOW, confirmed: false, ageSeconds: 12 })).toBe(
+    expect(show.formatResponse({ ...SHOW, confirmed: false, ageSeconds: 12 })).toBe(
       'match: 96 of 100 left | members 1 2 3, leader 2, applied 2, last known, not confirmed, 12 seconds old',
     );
-    const empty: ShowAnswer = { ...SHOW, confirmed: false, state: { events: [], members: [], leader: null, applied: 0, hash: '' } };
-    expect(show.answerText(empty)).toBe('no events yet | members none, leader none, applied 0, last known, not confirmed, 0 seconds old');
+    const empty: ShowResponse = { ...SHOW, confirmed: false, state: { events: [], members: [], leader: null, applied: 0, hash: '' } };
+    expect(show.formatResponse(empty)).toBe(
+      'no events yet | members none, leader none, applied 0, last known, not confirmed, 0 seconds old',
+    );
     const two = { ...SHOW.state, events: [...SHOW.state.events, { ...pool, id: 'gala', capacity: 5, sold: 5, remaining: 0 }] };
-    expect(show.answerText({ ...SHOW, state: two })).toMatch(/^match: 96 of 100 left; gala: 0 of 5 left \| /);
+    expect(show.formatResponse({ ...SHOW, state: two })).toMatch(/^match: 96 of 100 left; gala: 0 of 5 left \| /);
   });
 
   it.each<[string, LogEntryView]>([
@@ -170,7 +172,7 @@ describe('ticket numbers', () => {
 });
 
 describe('answers', () => {
-  it.each<[string, Answer]>([
+  it.each<[string, Response]>([
     [
       'sold tickets 1-2 match/adult + ticket 3 match/child -> sale 7.1, total 29.05, 97 of match left (a)',
       {
@@ -204,12 +206,12 @@ describe('answers', () => {
     ['stopping: leadership is handed over, then this kiosk leaves', { ok: true, op: 'stop' }],
     ['killed, as by a power cut', { ok: true, op: 'exit' }],
     [HELP_TEXT, { ok: true, op: 'help', text: HELP_TEXT }],
-  ])('%s', (text, answer) => {
-    expect(answerText(answer, 'USD')).toBe(text);
+  ])('%s', (text, response) => {
+    expect(formatResponse(response, 'USD')).toBe(text);
   });
 
   it('status has role, log, links and problems', () => {
-    const status: Answer = {
+    const status: Response = {
       ok: true,
       op: 'status',
       kiosk: 3,
@@ -231,18 +233,22 @@ describe('answers', () => {
       lost: [],
       warnings: [],
     };
-    expect(answerText(status, 'USD').split('\n')).toEqual([
+    expect(formatResponse(status, 'USD').split('\n')).toEqual([
       'kiosk 3 is candidate, without a majority; leader none, ballot 7.0.2',
       'applied 40, committed 41; members 1 2 3; connected to nobody',
       'pid 4711, node 20.20.2, version 0.1.0, incarnation abcd1234',
       'problem: the disk is full',
     ]);
-    expect(answerText({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, 'USD')).toMatch(
+    expect(formatResponse({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, 'USD')).toMatch(
       /\nnot selling: waiting for kiosk 2$/,
     );
-    expect(answerText({ ...status, lost: [2] }, 'USD')).toMatch(/\nkiosk 2 has lost its data, and has no vote until: change readmit 2$/);
+    expect(formatResponse({ ...status, lost: [2] }, 'USD')).toMatch(
+      /\nkiosk 2 has lost its data, and has no vote until: change readmit 2$/,
+    );
     const selling = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
-    expect(answerText({ ...status, ...selling }, 'USD')).toMatch(/^kiosk 3 is leader; leader 3, ballot 7.0.2\n.*connected to 1 2\n[^\n]*$/);
+    expect(formatResponse({ ...status, ...selling }, 'USD')).toMatch(
+      /^kiosk 3 is leader; leader 3, ballot 7.0.2\n.*connected to 1 2\n[^\n]*$/,
+    );
   });
 
   it('progress is one line', () => {

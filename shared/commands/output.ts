@@ -1,33 +1,33 @@
-import type { Answer, LogEntryView, LoggedCommand, ProgressAnswer } from '../api/responses';
+import type { LogEntryView, LoggedCommand, ProgressResponse, Response } from '../api/responses';
 import { reserveLine } from '../i18n/reserveText';
-import { definitionOf, loggedDefinitionOf } from './index';
-import { type ShowAnswer, show } from './show';
+import { findDefinition, findLoggedDefinition } from './index';
+import { type ShowResponse, show } from './show';
 
 /** Width of the column with `founding` or `kiosk 12`. */
 const WHO_WIDTH = 8;
 
 /** An answer as text, without a final newline. @param currency the site's */
-export function answerText(answer: Answer, currency: string): string {
-  if (answer.ok && answer.op === 'show') return [...showLines(answer, currency)].join('\n');
-  if (!answer.ok)
-    return `${answer.op}: ${answer.reason}: ${answer.message}${answer.requestId === undefined ? '' : ` (${answer.requestId})`}`;
-  return definitionOf(answer.op).answerText(answer as never, currency);
+export function formatResponse(response: Response, currency: string): string {
+  if (response.ok && response.op === 'show') return [...showLines(response, currency)].join('\n');
+  if (!response.ok)
+    return `${response.op}: ${response.reason}: ${response.message}${response.requestId === undefined ? '' : ` (${response.requestId})`}`;
+  return findDefinition(response.op).formatResponse(response as never, currency);
 }
 
 const PROGRESS_WORDS = { contacting: 'contacting', catching_up: 'catching up', voting: 'voting' } as const;
 
-export function progressText(progress: ProgressAnswer): string {
+export function progressText(progress: ProgressResponse): string {
   return `kiosk ${progress.kiosk}: ${PROGRESS_WORDS[progress.progress]} ${progress.percent} %`;
 }
 
 /** The lines of `show`: the state, then one per hold, reserve, alarm and entry. */
-export function* showLines(answer: ShowAnswer, currency: string): Generator<string> {
-  yield show.answerText(answer);
-  for (const { id: event, holds = [] } of answer.state.events)
+export function* showLines(response: ShowResponse, currency: string): Generator<string> {
+  yield show.formatResponse(response);
+  for (const { id: event, holds = [] } of response.state.events)
     for (const { id, n, until, for: person } of holds) yield `held  ${id}  ${n} of ${event} until ${until} for ${person}`;
-  for (const reserve of answer.state.reserves ?? []) yield reserveLine(reserve);
-  for (const alarm of answer.state.alarms ?? []) yield `alarm: ${alarm}`;
-  for (const entry of answer.log) yield entryLine(entry, currency);
+  for (const reserve of response.state.reserves ?? []) yield reserveLine(reserve);
+  for (const alarm of response.state.alarms ?? []) yield `alarm: ${alarm}`;
+  for (const entry of response.log) yield entryLine(entry, currency);
 }
 
 /** A committed entry as a line. */
@@ -61,6 +61,6 @@ function commandText(command: LoggedCommand, currency: string, width: number): s
   const { result } = command;
   const id = `(${command.requestId}${result.duplicate ? ', duplicate' : ''})`;
   const refused = result.reason ?? 'refused';
-  const { askedText, doneText } = loggedDefinitionOf(command.op);
+  const { askedText, doneText } = findLoggedDefinition(command.op);
   return `${who}  ${askedText(command, currency)} -> ${result.ok ? doneText(command, currency) : refused} ${id}`;
 }

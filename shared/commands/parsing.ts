@@ -1,6 +1,6 @@
 import { kioskIdSchema } from '../ballot';
 import { CODE_LETTERS_MAX, MAX_CAPACITY } from '../constants';
-import { centsOf, plainMoney } from '../domain/money';
+import { parseMoney, plainMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { CLERK_MAX, MAX_TIMEOUT_MS, requestIdSchema, saleIdSchema } from './fields';
@@ -82,7 +82,7 @@ export class CurrencyNeeded extends Error {}
 /** Parses an amount. Returns cents. */
 export function money(text: string, what: string, currency: string | null): number {
   if (currency === null) throw new CurrencyNeeded();
-  const amount = centsSchema.safeParse(centsOf(text, currency));
+  const amount = centsSchema.safeParse(parseMoney(text, currency));
   if (amount.success) return amount.data;
   const [most, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => plainMoney(cents, currency));
   throw new ParseError(`${what} is an amount up to ${most}, for example ${example}, not ${quoted(text)}`);
@@ -149,7 +149,7 @@ export function notThat(kind: string | undefined): string {
 }
 
 /** Parses a command without arguments. */
-export function alone<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
+export function offline<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
   if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quoted(words.join(' '))}?`);
   return { op };
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { plainMoney } from '../domain/money';
 import { type Paid, paymentSchema } from '../domain/payment';
 import { paymentText } from './buy';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields, saleIdSchema } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, saleId, split, typedPayment } from './parsing';
 
@@ -33,7 +33,7 @@ export const payment = {
       throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12.1 card');
     return { op: 'payment', sale: saleId(sale), payment: typedPayment(kind, currency), ...requestOptions(options) };
   },
-  answerText: ({ sale, total, payment: paid, requestId }: AnswerOf<PaymentResult>, currency) =>
+  formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
     `sale ${sale}: ${plainMoney(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
   logged: ({ sale }: PaymentCommand) => ({ sale }),
   loggedResult: ({ sale, total, payment: paid }: PaymentResult) => ({ sale, total, payment: paid }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { copiesText } from '../i18n/ticketText';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
@@ -14,7 +14,7 @@ export interface PrintResult extends Applied<'print'> {
   /** For each ticket, or for the receipt: 0 is the original, n is COPY n. */
   readonly copies: readonly number[];
 }
-export type PrintAnswer = AnswerOf<PrintResult>;
+export type PrintAnswer = ResponseTo<PrintResult>;
 
 /**
  * Claims tickets for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, later ones are for
@@ -27,7 +27,7 @@ export const print = {
   notDone: 'printed',
   request,
   command,
-  answerText: ({ sale, copies, requestId }: PrintAnswer) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
+  formatResponse: ({ sale, copies, requestId }: PrintAnswer) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
   logged: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt === true ? { receipt } : {}) }),
   loggedResult: ({ sale, copies }: PrintResult) => ({ sale, copies }),
   askedText: ({ sale, n, receipt }) => `print ${receipt === true ? 'receipt' : n} of ${sale}`,

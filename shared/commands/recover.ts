@@ -19,7 +19,7 @@ const request = z.strictObject({
 });
 
 export type RecoverRequest = z.infer<typeof request>;
-export interface RecoverAnswer {
+export interface RecoverResponse {
   readonly ok: true;
   readonly op: 'recover';
   readonly generation: number;
@@ -45,6 +45,6 @@ export const recover = {
     const heldBack = words.map(eventUpTo);
     return heldBack.length === 0 ? meant : { ...meant, heldBack };
   },
-  answerText: ({ generation, away }: RecoverAnswer) =>
+  formatResponse: ({ generation, away }: RecoverResponse) =>
     `generation ${generation} of the site has begun at this kiosk${away.length === 0 ? '' : `; end kiosk ${away.join(' and ')} if one still runs, then start each with --rejoin and add it again`}`,
 } as const satisfies Definition;

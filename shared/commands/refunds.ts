@@ -19,7 +19,7 @@ export interface DueRefund {
   readonly total: number;
   readonly payment: PaymentKind;
 }
-export interface RefundsAnswer {
+export interface RefundsResponse {
   readonly ok: true;
   readonly op: 'refunds';
   /** The oldest ones. */
@@ -42,7 +42,7 @@ export const refunds = {
     const { positional } = split(words, []);
     return { op: 'refunds', ...(positional.length === 0 ? {} : { event: name(one(positional, 'refunds takes one event'), 'event') }) };
   },
-  answerText({ due, sales, tickets, total, cash }: RefundsAnswer, currency: string): string {
+  formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
     if (sales === 0) return 'nothing is left to refund';
     const lines = due.map(
       (one) =>

@@ -13,7 +13,7 @@ const request = z.strictObject({
 });
 
 export type ReprintRequest = z.infer<typeof request>;
-export interface ReprintAnswer {
+export interface ReprintResponse {
   readonly ok: true;
   readonly op: 'reprint';
   readonly requestId: RequestId;
@@ -33,6 +33,6 @@ export const reprint = {
     const sale = saleId(one(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
     return { op: 'reprint', sale, ...requestOptions(options) };
   },
-  answerText: ({ sale, copies, requestId }: ReprintAnswer) =>
+  formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>
     `sale ${sale}: ${copies.length} on the way to the printer, ${copiesText(copies)} (${requestId})`,
 } as const satisfies Definition;

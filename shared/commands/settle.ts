@@ -3,8 +3,8 @@ import type { SoldItem } from '../api/responses';
 import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
 import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
-import { englishOf } from '../i18n/messages';
-import { numbersText, saidOfNote } from '../i18n/reserveText';
+import { toEnglish } from '../i18n/messages';
+import { describeNote, numbersText } from '../i18n/reserveText';
 import { ticketRanges } from '../i18n/ticketText';
 import type { Applied, EntryDefinition } from './definition';
 import { commandFields, type RequestId, reserveIdSchema } from './fields';
@@ -57,5 +57,5 @@ export function reportText({ sales = [], notes = [] }: Partial<Report>): string 
   const sold = sales.map(
     ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${ticketRanges(tickets)}`).join(' + ')}`,
   );
-  return [sold.join(', ') || 'no new sales', ...notes.map((note) => `[${englishOf(saidOfNote(note))}]`)].join(' ');
+  return [sold.join(', ') || 'no new sales', ...notes.map((note) => `[${toEnglish(describeNote(note))}]`)].join(' ');
 }

@@ -3,7 +3,7 @@ import type { Counted } from '../api/responses';
 import { MAX_REASON_LETTERS } from '../constants';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields, shiftNumberSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, money, notThat, one, ParseError, requestOptions, split, whole } from './parsing';
 
@@ -36,7 +36,7 @@ export interface ShiftResult extends Applied<'shift'> {
   /** close: the result. */
   readonly closed?: Counted;
 }
-export type ShiftAnswer = AnswerOf<ShiftResult>;
+export type ShiftResponse = ResponseTo<ShiftResult>;
 
 /** Opens or closes a shift, or notes that cash was put into the drawer or taken out. */
 export const shift = {
@@ -62,7 +62,7 @@ export const shift = {
       case 'close': {
         const { positional, options } = split(words, [...CHANGING_OPTIONS, 'shift']);
         const counted = amount(positional, 'say how much cash was counted: shift close <money>', currency);
-        return { op: 'shift', action: { kind, ...numberOf(options), counted }, ...requestOptions(options) };
+        return { op: 'shift', action: { kind, ...parseShiftNumber(options), counted }, ...requestOptions(options) };
       }
       case 'in':
       case 'out': {
@@ -70,13 +70,13 @@ export const shift = {
         const cents = amount(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
         if (cents === 0) throw new ParseError('0 is no movement of cash');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
-        return { op: 'shift', action: { kind, ...numberOf(options), cents, reason }, ...requestOptions(options) };
+        return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...requestOptions(options) };
       }
       default:
         throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${notThat(kind)}`);
     }
   },
-  answerText: ({ shift: number, expected, closed, requestId }: ShiftAnswer, currency) =>
+  formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
     `shift ${number}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
   logged: ({ action }: ShiftCommand) => ({ action: { op: 'shift', action } }),
   loggedResult: ({ shift: number, closed }: ShiftResult) => ({ shift: number, ...(closed === undefined ? {} : { closed }) }),
@@ -88,7 +88,7 @@ function amount(positional: readonly string[], otherwise: string, currency: stri
   return money(one(positional, otherwise), 'that', currency);
 }
 
-function numberOf(options: ReadonlyMap<string, string>): { shift?: number } {
+function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
   const number = options.get('shift');
   return number === undefined ? {} : { shift: whole(number, '--shift', 1, 0xffff_ffff) };
 }

@@ -20,7 +20,7 @@ const request = z.strictObject({
 });
 
 export type ShowRequest = z.infer<typeof request>;
-export interface ShowAnswer {
+export interface ShowResponse {
   readonly ok: true;
   readonly op: 'show';
   readonly confirmed: boolean;
@@ -61,7 +61,7 @@ export const show = {
     };
   },
   /** Only the first line. `showLines` adds the entries. */
-  answerText({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowAnswer): string {
+  formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowResponse): string {
     const pools = events
       .map(
         (event) =>

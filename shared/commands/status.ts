@@ -14,7 +14,7 @@ const request = z.strictObject({
 });
 
 export type StatusRequest = z.infer<typeof request>;
-export interface StatusAnswer {
+export interface StatusResponse {
   readonly ok: true;
   readonly op: 'status';
   readonly kiosk: KioskId;
@@ -56,20 +56,20 @@ export const status = {
     if (words.length > 0) throw new ParseError(`status stands alone, or with --watch; what is ${quoted(words.join(' '))}?`);
     return { op: 'status' };
   },
-  answerText(answer: StatusAnswer): string {
-    const { kiosk, role, majority, leader, ballot, applied, committed, members, connected, reserve, reserves = [] } = answer;
+  formatResponse(response: StatusResponse): string {
+    const { kiosk, role, majority, leader, ballot, applied, committed, members, connected, reserve, reserves = [] } = response;
     const lines = [
       `kiosk ${kiosk} is ${role}${majority ? '' : ', without a majority'}; leader ${leader ?? 'none'}, ballot ${ballot}`,
       `applied ${applied}, committed ${committed}; members ${members.join(' ') || 'none'}; connected to ${connected.join(' ') || 'nobody'}`,
-      `pid ${answer.pid}, ${answer.runtime}, version ${answer.version}, incarnation ${answer.incarnation}`,
+      `pid ${response.pid}, ${response.runtime}, version ${response.version}, incarnation ${response.incarnation}`,
     ];
-    if (answer.problem !== null) lines.push(`problem: ${answer.problem}`);
+    if (response.problem !== null) lines.push(`problem: ${response.problem}`);
     else if (reserve?.alone) lines.push(`cut off: ${reserve.left.map(({ event, n }) => `${n} of ${event}`).join(', ')} left here`);
-    else if (answer.notSelling !== null) lines.push(`not selling: ${answer.notSelling}`);
+    else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
     lines.push(...reserves.map(reserveLine));
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
-    for (const lost of answer.lost) lines.push(`kiosk ${lost} has lost its data, and has no vote until: change readmit ${lost}`);
-    for (const warning of answer.warnings) lines.push(`warning: ${warning}`);
+    for (const lost of response.lost) lines.push(`kiosk ${lost} has lost its data, and has no vote until: change readmit ${lost}`);
+    for (const warning of response.warnings) lines.push(`warning: ${warning}`);
     return lines.join('\n');
   },
 } as const satisfies Definition;

@@ -8,7 +8,7 @@ import { gateOption, split, ticketCode } from './parsing';
 const request = z.strictObject({ op: z.literal('verify'), code: codeSchema, gate: nameIdSchema.optional() });
 
 export type VerifyRequest = z.infer<typeof request>;
-export interface VerifyAnswer {
+export interface VerifyResponse {
   readonly ok: true;
   readonly op: 'verify';
   readonly sale: string;
@@ -32,6 +32,6 @@ export const verify = {
     const { positional, options } = split(words, ['event']);
     return { op: 'verify', code: ticketCode(positional, 'verify'), ...gateOption(options) };
   },
-  answerText: ({ number, event, sale, check, checked, unreported }: VerifyAnswer) =>
+  formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
     `good${checkText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,
 } as const satisfies Definition;

@@ -5,8 +5,8 @@ import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 import type { Takings } from '../domain/takings';
-import { ticketWords } from '../i18n/ticketText';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import { formatTickets } from '../i18n/ticketText';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields, saleIdSchema, shiftNumberSchema, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, name, ParseError, requestOptions, saleId, split, whole } from './parsing';
 import { quoted } from './typedText';
@@ -53,7 +53,7 @@ export interface VoidResult extends Applied<'void'> {
   /** What the customer gets back. */
   readonly refund: Takings;
 }
-export interface VoidAnswer extends AnswerOf<VoidResult> {
+export interface VoidResponse extends ResponseTo<VoidResult> {
   readonly tickets: readonly number[];
 }
 
@@ -83,14 +83,14 @@ export const voidSale = {
     return {
       op: 'void',
       sale: saleId(sale),
-      ...(tickets === undefined ? {} : { tickets: tickets.split(',').map(ticketOf) }),
+      ...(tickets === undefined ? {} : { tickets: tickets.split(',').map(parseTicket) }),
       ...(before.includes('--manager') ? { manager: true } : {}),
       ...(reason === undefined ? {} : { reason }),
       ...requestOptions(options),
     };
   },
-  answerText: ({ sale, tickets, used, refund, requestId }: VoidAnswer, currency) =>
-    `sale ${sale}: refunded ${refundText(refund, currency)} for ${ticketWords(tickets)}${usedText(used)} (${requestId})`,
+  formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
+    `sale ${sale}: refunded ${refundText(refund, currency)} for ${formatTickets(tickets)}${usedText(used)} (${requestId})`,
   logged: ({ sale, tickets, reason }: VoidCommand) => ({
     sale,
     ...(tickets === undefined ? {} : { n: tickets.length }),
@@ -98,11 +98,11 @@ export const voidSale = {
   }),
   loggedResult: ({ sale, items, total }: VoidResult) => ({ sale, tickets: items.flatMap(({ tickets }) => tickets), items, total }),
   askedText: ({ sale, n, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
-  doneText: ({ result: { tickets = [] } }) => `ok, ${ticketWords(tickets)} refunded`,
+  doneText: ({ result: { tickets = [] } }) => `ok, ${formatTickets(tickets)} refunded`,
 } as const satisfies LoggedDefinition;
 
 /** Parses a number, or event/number. */
-function ticketOf(text: string): { event?: string; number: number } {
+function parseTicket(text: string): { event?: string; number: number } {
   const [last = '', event, ...more] = text.split('/').reverse();
   if (more.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quoted(text)}`);
   const number = whole(last, '--ticket', 1, MAX_CAPACITY);

@@ -3,7 +3,7 @@ import { MAX_CAPACITY, MAX_RESERVE, RESERVES_VERSION } from '../constants';
 import type { Numbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { numbersText } from '../i18n/reserveText';
-import type { AnswerOf, Applied, LoggedDefinition } from './definition';
+import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields, reserveIdSchema } from './fields';
 import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';
 
@@ -52,8 +52,8 @@ export const writeOff = {
     const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(eventUpTo);
     return { op: 'write-off', reserve, soldUpTo, ...requestOptions(options) };
   },
-  answerText: (answer: AnswerOf<WriteOffResult>) =>
-    `reserve ${answer.reserve} is written off: ${outcomeText(answer)} (${answer.requestId})`,
+  formatResponse: (response: ResponseTo<WriteOffResult>) =>
+    `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,
   logged: ({ reserve, soldUpTo }: WriteOffCommand) => ({
     reserve,
     change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),

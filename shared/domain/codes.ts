@@ -1,4 +1,4 @@
-import type { Said } from '../i18n/messages';
+import type { LocalizedMessage } from '../i18n/messages';
 
 /** Every ticket code begins with this. Like the rest of the code, it has only capital letters and digits. */
 export const CODE_PREFIX = 'QK2';
@@ -13,4 +13,4 @@ export interface TicketCode {
 }
 
 /** The result of checking a code's form and signature, without the log. */
-export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: Said };
+export type CodeCheck = ({ readonly ok: true } & TicketCode) | { readonly ok: false; readonly why: LocalizedMessage };

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { dateInput, dayOf, dayOn, isoAtSite, localInput, nextClock } from './day';
+import { dateInput, dayOn, dayRange, isoAtSite, localInput, nextClock } from './day';
 
 const ZONE = 'America/Los_Angeles';
 const at = (iso: string) => Date.parse(iso);
 
 describe('a day of the site', () => {
   it('is in the site’s time zone, not in UTC', () => {
-    const day = dayOf(at('2026-11-29T03:30:00Z'), ZONE, 0);
+    const day = dayRange(at('2026-11-29T03:30:00Z'), ZONE, 0);
     expect(day).toEqual({ from: at('2026-11-28T00:00:00-08:00'), to: at('2026-11-29T00:00:00-08:00') });
-    expect(dayOf(at('2026-11-29T03:30:00Z'), ZONE, 1).to).toBe(day.from);
+    expect(dayRange(at('2026-11-29T03:30:00Z'), ZONE, 1).to).toBe(day.from);
   });
 
   it('has 25 hours when the clocks go back, and 23 when they go forward', () => {
     const hours = ({ from, to }: { from: number; to: number }) => (to - from) / 3_600_000;
-    expect(hours(dayOf(at('2026-11-01T20:00:00Z'), ZONE, 0))).toBe(25);
-    expect(hours(dayOf(at('2026-03-08T20:00:00Z'), ZONE, 0))).toBe(23);
+    expect(hours(dayRange(at('2026-11-01T20:00:00Z'), ZONE, 0))).toBe(25);
+    expect(hours(dayRange(at('2026-03-08T20:00:00Z'), ZONE, 0))).toBe(23);
   });
 });
 
@@ -23,15 +23,15 @@ describe('a date field', () => {
     expect(dayOn('2026-11-01', ZONE)).toEqual({ from: at('2026-11-01T00:00:00-07:00'), to: at('2026-11-02T00:00:00-08:00') });
     for (const half of ['', '2026-11', '2026-13-01', 'today']) expect(dayOn(half, ZONE)).toBeNull();
     expect(dateInput(at('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
-    expect(dayOn(dateInput(at('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayOf(at('2026-11-29T03:30:00Z'), ZONE, 0));
+    expect(dayOn(dateInput(at('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayRange(at('2026-11-29T03:30:00Z'), ZONE, 0));
   });
 });
 
 describe('a day whose midnight the clocks skip', () => {
   it('begins when the day before ends, at 1:00 local time', () => {
-    const day = dayOf(at('2026-09-06T15:00:00Z'), 'America/Santiago', 0);
+    const day = dayRange(at('2026-09-06T15:00:00Z'), 'America/Santiago', 0);
     expect(day).toEqual({ from: at('2026-09-06T01:00:00-03:00'), to: at('2026-09-07T00:00:00-03:00') });
-    expect(dayOf(at('2026-09-06T15:00:00Z'), 'America/Santiago', 1)).toEqual({ from: at('2026-09-05T00:00:00-04:00'), to: day.from });
+    expect(dayRange(at('2026-09-06T15:00:00Z'), 'America/Santiago', 1)).toEqual({ from: at('2026-09-05T00:00:00-04:00'), to: day.from });
   });
 });
 

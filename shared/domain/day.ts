@@ -3,7 +3,7 @@ const MS_PER_DAY = 86_400_000;
 /** Formatters are slow to create, and a season has many hours. */
 const clocks = new Map<string, Intl.DateTimeFormat>();
 
-function clockOf(timeZone: string): Intl.DateTimeFormat {
+function zoneFormat(timeZone: string): Intl.DateTimeFormat {
   const known = clocks.get(timeZone);
   if (known !== undefined) return known;
   const clock = new Intl.DateTimeFormat('en-US', {
@@ -22,7 +22,7 @@ function clockOf(timeZone: string): Intl.DateTimeFormat {
 
 /** The local time of a moment in a time zone, written as if it were UTC. */
 export function wallClock(at: number, timeZone: string): number {
-  const parts = clockOf(timeZone).formatToParts(at);
+  const parts = zoneFormat(timeZone).formatToParts(at);
   const part = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((one) => one.type === type)?.value);
   return Date.UTC(part('year'), part('month') - 1, part('day'), part('hour'), part('minute'), part('second'));
 }
@@ -31,7 +31,7 @@ export function wallClock(at: number, timeZone: string): number {
  * The moment (ms since 1970) of a local time, which is written as if it were UTC. If the clocks skip that time, the result is equally
  * long after the skip.
  */
-function momentOf(wall: number, timeZone: string): number {
+function wallTimeToEpoch(wall: number, timeZone: string): number {
   const guess = (at: number) => wall - (wallClock(at, timeZone) - at);
   // The first guess may use the offset from the other side of a clock change. The second one is right.
   const first = guess(wall);
@@ -47,11 +47,11 @@ export interface Day {
 
 /** @param midnight local time, written as if it were UTC */
 function dayFrom(midnight: number, timeZone: string): Day {
-  return { from: momentOf(midnight, timeZone), to: momentOf(midnight + MS_PER_DAY, timeZone) };
+  return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }
 
 /** The site's day this many days ago. */
-export function dayOf(now: number, timeZone: string, daysAgo: number): Day {
+export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
   return dayFrom(Math.floor(wallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
@@ -74,7 +74,7 @@ export function localInput(iso: string, timeZone: string): string {
 /** The next moment after `now` when clocks at the site show this time (`18:30`), as ISO 8601 with offset. */
 export function nextClock(time: string, now: number, timeZone: string): string {
   const [today, tomorrow] = [0, -1].map((daysAgo) => {
-    const { from } = dayOf(now, timeZone, daysAgo);
+    const { from } = dayRange(now, timeZone, daysAgo);
     return isoAtSite(`${dateInput(from, timeZone)}T${time}`, timeZone);
   });
   return Date.parse(today!) > now ? today! : tomorrow!;
@@ -83,7 +83,7 @@ export function nextClock(time: string, now: number, timeZone: string): string {
 /** The value of a date and time field as ISO 8601, with the site's offset at that time. */
 export function isoAtSite(local: string, timeZone: string): string {
   const wall = Date.parse(`${local}:00Z`);
-  const at = momentOf(wall, timeZone);
+  const at = wallTimeToEpoch(wall, timeZone);
   const minutes = Math.round((wall - at) / 60_000);
   const two = (n: number) => String(Math.floor(n)).padStart(2, '0');
   return `${local}:00${minutes < 0 ? '-' : '+'}${two(Math.abs(minutes) / 60)}:${two(Math.abs(minutes) % 60)}`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { byDate, type EventTimes, isOver, phaseOf, salesEndOf } from './eventTimes';
+import { byDate, type EventTimes, eventPhase, isOver, salesEndTime } from './eventTimes';
 import { isOnDay } from './gate';
 
 const starts = '2026-12-18T19:00:00-08:00';
@@ -14,24 +14,24 @@ describe('the life of an event', () => {
     ['18T21:59:59', 'started'],
     ['18T22:00:00', 'over'],
   ])('at %s it is %s', (time, phase) => {
-    expect(phaseOf({ starts, open: true }, at(time))).toBe(phase);
+    expect(eventPhase({ starts, open: true }, at(time))).toBe(phase);
   });
 
   it('is upcoming while it is not sold', () => {
-    expect(phaseOf({ starts, open: false }, at('17T12:00:00'))).toBe('upcoming');
+    expect(eventPhase({ starts, open: false }, at('17T12:00:00'))).toBe('upcoming');
   });
 
   it('is on sale for ever without a date', () => {
-    expect(phaseOf({ open: true }, Date.parse('2099-01-01T00:00:00Z'))).toBe('on_sale');
-    expect(salesEndOf({})).toBeNull();
+    expect(eventPhase({ open: true }, Date.parse('2099-01-01T00:00:00Z'))).toBe('on_sale');
+    expect(salesEndTime({})).toBeNull();
   });
 
   it('ends, and its sales end, when it says so', () => {
     const event = { starts, ends: '2026-12-18T20:45:00-08:00', salesEnd: '2026-12-18T19:15:00-08:00' };
     expect(isOver(event, at('18T20:44:59'))).toBe(false);
     expect(isOver(event, at('18T20:45:00'))).toBe(true);
-    expect(salesEndOf(event)).toBe(at('18T19:15:00'));
-    expect(salesEndOf({ starts, ends: event.ends })).toBe(at('18T20:45:00'));
+    expect(salesEndTime(event)).toBe(at('18T19:15:00'));
+    expect(salesEndTime({ starts, ends: event.ends })).toBe(at('18T20:45:00'));
   });
 
   it('lists the next event first, and past ones last', () => {

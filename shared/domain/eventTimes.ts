@@ -18,35 +18,35 @@ export interface EventTimes {
 export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
 /** @param time ISO 8601 @returns ms since 1970 */
-export function momentOf(time: string): number {
+export function parseTime(time: string): number {
   return Date.parse(time);
 }
 
 /** ms since 1970; null for an event without a date, which never ends. */
-export function endOf({ starts, ends }: EventTimes): number | null {
+export function eventEnd({ starts, ends }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
   return starts === undefined ? null : Date.parse(starts) + LASTS_MS;
 }
 
 /** When its sales end by themselves, in ms since 1970; null for never. */
-export function salesEndOf(event: EventTimes): number | null {
-  return event.salesEnd === undefined ? endOf(event) : Date.parse(event.salesEnd);
+export function salesEndTime(event: EventTimes): number | null {
+  return event.salesEnd === undefined ? eventEnd(event) : Date.parse(event.salesEnd);
 }
 
 /** When its doors open, in ms since 1970; null without a start. */
-export function doorsOf({ starts }: EventTimes): number | null {
-  return starts === undefined ? null : momentOf(starts) - DOORS_MS;
+export function doorsOpenTime({ starts }: EventTimes): number | null {
+  return starts === undefined ? null : parseTime(starts) - DOORS_MS;
 }
 
 /** @param now ms since 1970 */
 export function isOver(event: EventTimes, now: number): boolean {
-  const end = endOf(event);
+  const end = eventEnd(event);
   return end !== null && now >= end;
 }
 
 /** @param now ms since 1970 */
-export function phaseOf(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
-  const doors = doorsOf(event) ?? Number.POSITIVE_INFINITY;
+export function eventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
+  const doors = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
   if (isOver(event, now)) return 'over';
   if (now >= doors + DOORS_MS) return 'started';

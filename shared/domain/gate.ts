@@ -1,5 +1,5 @@
 import type { Day } from './day';
-import { doorsOf, type EventTimes, isOver, momentOf } from './eventTimes';
+import { doorsOpenTime, type EventTimes, isOver, parseTime } from './eventTimes';
 
 // No schemas here: a starting page loads this file.
 
@@ -12,7 +12,7 @@ export type Gate = string | Day;
  * @param now ms since 1970
  */
 export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
-  const doors = doorsOf(event);
+  const doors = doorsOpenTime(event);
   if (doors === null) return !isOver(event, now);
-  return doors < to && (momentOf(event.starts!) >= from || !isOver(event, now));
+  return doors < to && (parseTime(event.starts!) >= from || !isOver(event, now));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { centsOf, plainMoney } from './money';
+import { parseMoney, plainMoney } from './money';
 
 it('an amount has the decimal places of its currency', () => {
   for (const [currency, text, cents] of [
@@ -9,14 +9,14 @@ it('an amount has the decimal places of its currency', () => {
     ['KWD', '1.250', 1_250],
   ] as const) {
     expect(plainMoney(cents, currency)).toBe(text);
-    expect(centsOf(text, currency)).toBe(cents);
+    expect(parseMoney(text, currency)).toBe(cents);
   }
   expect(plainMoney(-5, 'USD')).toBe('-0.05');
-  expect(['12', '12.5', ' 12,50 '].map((text) => centsOf(text, 'EUR'))).toEqual([1_200, 1_250, 1_250]);
+  expect(['12', '12.5', ' 12,50 '].map((text) => parseMoney(text, 'EUR'))).toEqual([1_200, 1_250, 1_250]);
 });
 
 it('an amount with more decimal places is refused', () => {
-  expect(['12.505', '12.', '.5', '1e3', '-1', ''].map((text) => centsOf(text, 'USD'))).toEqual([null, null, null, null, null, null]);
-  expect(centsOf('12.5', 'JPY')).toBeNull();
-  expect(centsOf('1.2505', 'KWD')).toBeNull();
+  expect(['12.505', '12.', '.5', '1e3', '-1', ''].map((text) => parseMoney(text, 'USD'))).toEqual([null, null, null, null, null, null]);
+  expect(parseMoney('12.5', 'JPY')).toBeNull();
+  expect(parseMoney('1.2505', 'KWD')).toBeNull();
 });

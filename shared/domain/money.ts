@@ -14,7 +14,7 @@ const PLACES: Readonly<Record<string, number>> = {
 /** The code for no currency, while a site has none yet. */
 export const NO_CURRENCY = 'XXX';
 
-function placesOf(currency: string): number {
+function decimalPlaces(currency: string): number {
   return PLACES[currency] ?? 2;
 }
 
@@ -23,7 +23,7 @@ function placesOf(currency: string): number {
  * for yen, 1000 for dinars.
  */
 export function centsPerUnit(currency: string): number {
-  return 10 ** placesOf(currency);
+  return 10 ** decimalPlaces(currency);
 }
 
 /** The smallest coin in cents, where it is more than one cent. */
@@ -53,18 +53,18 @@ export function inCoins(cents: number, currency: string): number {
 
 /** Options of Intl that show all decimal places of an amount. */
 export function moneyFormat(currency: string): Intl.NumberFormatOptions {
-  const places = placesOf(currency);
+  const places = decimalPlaces(currency);
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
 }
 
 /** An amount without its currency: 1250 is 12.50, and 1250 yen are 1250. */
 export function plainMoney(cents: number, currency: string): string {
-  return (cents / centsPerUnit(currency)).toFixed(placesOf(currency));
+  return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }
 
 /** Reads an amount such as 12, 12.5 or 12,50. Null if it is none, or has more decimal places than the currency. */
-export function centsOf(text: string, currency: string): number | null {
+export function parseMoney(text: string, currency: string): number | null {
   const [, whole, part = ''] = /^\s*(\d{1,10})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
-  if (whole === undefined || part.length > placesOf(currency)) return null;
-  return Number(whole + part.padEnd(placesOf(currency), '0'));
+  if (whole === undefined || part.length > decimalPlaces(currency)) return null;
+  return Number(whole + part.padEnd(decimalPlaces(currency), '0'));
 }

@@ -77,7 +77,7 @@ export const localitySchema = z.strictObject({
 });
 export type Locality = Readonly<z.infer<typeof localitySchema>>;
 
-export function localityOf({ currency, timeZone, place }: Locality): Locality {
+export function pickLocality({ currency, timeZone, place }: Locality): Locality {
   return { currency, timeZone, place };
 }
 

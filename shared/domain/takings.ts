@@ -9,7 +9,7 @@ export interface Takings {
   readonly rounding: number;
 }
 
-export function takingsOf({ kind, given }: Pick<Paid, 'kind' | 'given'>, total: number, currency: string): Takings {
+export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, total: number, currency: string): Takings {
   if (kind === 'card') return { cash: 0, card: total, rounding: 0 };
   if (kind === 'split' && total > given) return { cash: given, card: total - given, rounding: 0 };
   const cash = inCoins(total, currency);
@@ -17,13 +17,13 @@ export function takingsOf({ kind, given }: Pick<Paid, 'kind' | 'given'>, total: 
 }
 
 /** What is given back when the tickets left of a sale cost `after` instead of `before`. All refunds together give back what was taken. */
-export function refundOf(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
-  const [had, keeps] = [takingsOf(paid, before, currency), takingsOf(paid, after, currency)];
+export function computeRefund(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
+  const [had, keeps] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];
   return { cash: had.cash - keeps.cash, card: had.card - keeps.card, rounding: had.rounding - keeps.rounding };
 }
 
 /** @param given the customer's cash */
-export function paidOf(kind: PaymentKind, given: number, total: number, currency: string): Paid {
-  const { cash, card, rounding } = takingsOf({ kind, given }, total, currency);
+export function computePaid(kind: PaymentKind, given: number, total: number, currency: string): Paid {
+  const { cash, card, rounding } = computeTakings({ kind, given }, total, currency);
   return { kind, given: kind === 'card' ? card : given, change: kind === 'cash' ? given - cash : 0, rounding };
 }

@@ -210,7 +210,7 @@ export const ENGLISH = {
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site: it is not valid here',
   code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',
-  codes_uncheckable: (why: Said): string => `codes can't be checked at this kiosk: ${englishOf(why)}`,
+  codes_uncheckable: (why: LocalizedMessage): string => `codes can't be checked at this kiosk: ${toEnglish(why)}`,
   ticket_key_missing: (file: string) =>
     `the signing key ${file} is missing; get this kiosk's bundle or a new provisioning file from the operator`,
   ticket_key_unreadable: (file: string, code: string) => `the signing key ${file} can't be read (${code}): correct its owner and mode`,
@@ -310,8 +310,8 @@ export const ENGLISH = {
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
   disk_forgot: (peer: KioskId, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>
     `kiosk ${peer} remembers a vote of this kiosk in ballot ${heardRound} and slot ${heardSlot}, but its disk only had ballot ${hadRound} and slot ${hadSlot}: the disk has lost data, so this kiosk must not vote`,
-  start_again: (why: Said, kiosk: KioskId): string =>
-    `${englishOf(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
+  start_again: (why: LocalizedMessage, kiosk: KioskId): string =>
+    `${toEnglish(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
 
   older_generation: (kiosk: KioskId, generation: number, own: KioskId) =>
     `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${own}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
@@ -367,58 +367,58 @@ export const ENGLISH = {
   packed_for_other_site: (site: string, own: string) =>
     `this file is for site ${site}, but this program was made for ${own}: get this kiosk's own file`,
   file_first: () => 'open the provisioning file first',
-  page_not_taken: (printer: string, detail: Said | string): string =>
-    `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : englishOf(detail)}`}`,
+  page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
+    `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : toEnglish(detail)}`}`,
 } as const;
 
-export type Sentences = typeof ENGLISH;
-export type SaidCode = keyof Sentences;
+export type MessageTexts = typeof ENGLISH;
+export type MessageCode = keyof MessageTexts;
 
 /** A message as code and values. It is plain data, for IPC and files. */
-export interface Said {
-  readonly code: SaidCode;
+export interface LocalizedMessage {
+  readonly code: MessageCode;
   readonly values: readonly unknown[];
 }
 
 /** A message in an answer: as English text, and as code and values. */
-export interface Words {
+export interface MessageFields {
   readonly message: string;
-  readonly said: Said;
+  readonly said: LocalizedMessage;
 }
 
-export function said<C extends SaidCode>(code: C, ...values: Parameters<Sentences[C]>): Said {
+export function localized<C extends MessageCode>(code: C, ...values: Parameters<MessageTexts[C]>): LocalizedMessage {
   return { code, values };
 }
 
-export function say<C extends SaidCode>(code: C, ...values: Parameters<Sentences[C]>): Words {
-  return wordsOf(said(code, ...values));
+export function messageFields<C extends MessageCode>(code: C, ...values: Parameters<MessageTexts[C]>): MessageFields {
+  return toMessageFields(localized(code, ...values));
 }
 
-export function wordsOf(what: Said): Words {
-  return { message: englishOf(what), said: what };
+export function toMessageFields(what: LocalizedMessage): MessageFields {
+  return { message: toEnglish(what), said: what };
 }
 
-export function englishOf({ code, values }: Said): string {
+export function toEnglish({ code, values }: LocalizedMessage): string {
   return (ENGLISH[code] as (...values: readonly unknown[]) => string)(...values);
 }
 
 /** An error whose message is one of those above. */
-export class Told extends Error {
+export class AppError extends Error {
   override readonly name: string = 'Told';
 
-  constructor(readonly said: Said) {
-    super(englishOf(said));
+  constructor(readonly said: LocalizedMessage) {
+    super(toEnglish(said));
   }
 }
 
-export function told<C extends SaidCode>(code: C, ...values: Parameters<Sentences[C]>): Told {
-  return new Told(said(code, ...values));
+export function appError<C extends MessageCode>(code: C, ...values: Parameters<MessageTexts[C]>): AppError {
+  return new AppError(localized(code, ...values));
 }
 
 /** The message of an error. An unexpected error has only its own text. */
-export function saidOf(error: unknown): Said {
-  if (error instanceof Told) return error.said;
-  return said('unexpected', error instanceof Error ? error.message : String(error));
+export function describeError(error: unknown): LocalizedMessage {
+  if (error instanceof AppError) return error.said;
+  return localized('unexpected', error instanceof Error ? error.message : String(error));
 }
 
 /** Why a kiosk can't sell, as a sentence that begins with a small letter. */
@@ -427,7 +427,7 @@ export function notSellingText(why: NotSelling, kiosk: KioskId): string {
     case 'problem':
     case 'hindrance':
     case 'disagreement':
-      return englishOf(why.said);
+      return toEnglish(why.said);
     case 'connecting':
       return 'waiting for another kiosk to connect';
     case 'no_sales':

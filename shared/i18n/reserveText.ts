@@ -1,28 +1,28 @@
 import type { Note, Numbers, ReserveView } from '../domain/reserves';
-import { type Said, said } from './messages';
+import { type LocalizedMessage, localized } from './messages';
 import { ticketRanges } from './ticketText';
 
 // No schemas here: a starting page loads this file.
 
 /** A note as a message for people. */
-export function saidOfNote(note: Note): Said {
+export function describeNote(note: Note): LocalizedMessage {
   switch (note.kind) {
     case 'sold_twice':
-      return said('note_sold_twice', note.number, note.event, note.sale, note.other);
+      return localized('note_sold_twice', note.number, note.event, note.sale, note.other);
     case 'repeated':
-      return said('note_repeated', note.sale, note.other);
+      return localized('note_repeated', note.sale, note.other);
     case 'replaced':
-      return said('note_replaced', note.sale, note.other);
+      return localized('note_replaced', note.sale, note.other);
     case 'request_cancelled':
-      return said('note_request_cancelled', note.sale);
+      return localized('note_request_cancelled', note.sale);
     case 'price_changed':
-      return said('note_price_changed', note.sale);
+      return localized('note_price_changed', note.sale);
     case 'shift_closed':
-      return said('note_shift_closed', note.sale);
+      return localized('note_shift_closed', note.sale);
     case 'event_cancelled':
-      return said('note_event_cancelled', note.sale, note.event);
+      return localized('note_event_cancelled', note.sale, note.event);
     case 'event_lost':
-      return said('note_event_lost', note.sale, note.event);
+      return localized('note_event_lost', note.sale, note.event);
   }
 }
 

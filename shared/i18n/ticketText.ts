@@ -13,13 +13,13 @@ export function ticketRanges(tickets: readonly number[]): string {
   return ranges.join(', ');
 }
 
-export function ticketWords(tickets: readonly number[]): string {
+export function formatTickets(tickets: readonly number[]): string {
   return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${ticketRanges(tickets)}`;
 }
 
 /** Names the tickets that went back to the pool, for the end of a line. */
 export function backText(tickets: readonly number[] = []): string {
-  return tickets.length === 0 ? '' : `, ${ticketWords(tickets)} back`;
+  return tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`;
 }
 
 /** How many originals and copies may be printed. */

@@ -50,7 +50,7 @@ export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind
  * have proposed one, and the next leader has to propose both.
  * @param before the previous membership
  */
-export function membershipOf(
+export function toMembershipEntry(
   slot: Slot,
   value: Value,
   before: { readonly generation: number; readonly from: Slot } | null,

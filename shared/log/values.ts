@@ -87,7 +87,7 @@ export type Value = z.infer<typeof valueSchema>;
 export const NO_OP: Value = { kind: 'no-op' };
 
 /** The commands of an entry, in order. */
-export function commandsOf(value: Value): readonly Command[] {
+export function commandsIn(value: Value): readonly Command[] {
   if (value.kind === 'batch') return value.commands;
   if (value.kind === 'configuration') return [value.command];
   return [];

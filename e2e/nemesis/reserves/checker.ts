@@ -27,7 +27,7 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], s
   const requests = new Set([...book.sales.values()].map(({ requestId }) => requestId));
   const figures = {
     sales: book.sales.size - book.replaced.size,
-    ...Object.fromEntries(kiosks.map((kiosk) => [`aloneAt${kiosk}`, soldAlone(history, kiosk, 0).length])),
+    ...Object.fromEntries(kiosks.map((kiosk) => [`aloneAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
     replaced: book.replaced.size,
     soldElsewhereToo: book.sales.size - book.replaced.size - requests.size,
     originals,
@@ -40,7 +40,7 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], s
 }
 
 /** The times after `since` at which a kiosk answered with a new sale from its reserve. */
-export function soldAlone(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
+export function soldOffline(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
   const times = new Map<string, number>();
   for (const { kiosk, outcome, end } of attemptsOf(history, 'buy'))
     if (kiosk === at && outcome.kind === 'ok' && outcome.answer.unreported && !times.has(outcome.answer.sale))
@@ -123,7 +123,7 @@ function checkCuts(history: readonly HistoryLine[], findings: Found): readonly n
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
-      const first = Math.min(end, ...soldAlone(history, kiosk, start));
+      const first = Math.min(end, ...soldOffline(history, kiosk, start));
       if (first === end) findings.add('idle-alone', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
       return first - start;
     }),

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
-import type { BuyAnswer } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/buy';
 import { type Attempt, type BuyAttempt, type CommandCall, isSettled } from '../history';
 import type { Requester } from '../requester';
 
@@ -26,7 +26,7 @@ const REMEMBERED = 15;
 
 export class Client {
   private counter = 0;
-  private readonly sales: BuyAnswer[] = [];
+  private readonly sales: BuyResponse[] = [];
 
   constructor(
     private readonly name: string,
@@ -77,7 +77,7 @@ export class Client {
     return { op: 'buy', requestId: this.newId(), items: [{ event: RESERVED.event, category: RESERVED.category, n }] };
   }
 
-  private printCall({ sale, items }: BuyAnswer): CommandCall {
+  private printCall({ sale, items }: BuyResponse): CommandCall {
     const tickets = items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
     return { op: 'print', requestId: this.newId(), sale, tickets };
   }

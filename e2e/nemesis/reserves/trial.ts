@@ -7,7 +7,7 @@ import { drawPlan, type Means, type PlannedFault, plannedWords } from '../plan';
 import { now } from '../recorder';
 import { violationLines } from '../report';
 import { type Stage, type Trial, until } from '../trial';
-import { check, soldAlone } from './checker';
+import { check, soldOffline } from './checker';
 import { Client, RESERVED } from './clients';
 
 const CLIENTS_PER_KIOSK = 2;
@@ -78,7 +78,7 @@ async function rush(stage: Stage, clients: readonly Client[], rounds: readonly R
   try {
     for (const round of rounds) {
       await stocked(stage, round.cut, RESERVED.keep);
-      await whileCutOff(stage, round.cut, () => Promise.all(round.cut.map((kiosk) => sellAlone(stage, kiosk, round))));
+      await whileCutOff(stage, round.cut, () => Promise.all(round.cut.map((kiosk) => sellOffline(stage, kiosk, round))));
       await stage.nemesis.run(round.afterwards);
     }
   } finally {
@@ -92,10 +92,10 @@ function whileCutOff(stage: Stage, [kiosk, ...others]: readonly KioskId[], actio
   return stage.nemesis.during({ kind: 'isolate', target: kiosk }, () => whileCutOff(stage, others, action));
 }
 
-async function sellAlone(stage: Stage, kiosk: KioskId, { killed, sales, drained }: Round): Promise<void> {
+async function sellOffline(stage: Stage, kiosk: KioskId, { killed, sales, drained }: Round): Promise<void> {
   const sells = (when: string) => {
     const since = now();
-    return until(stage, `kiosk ${kiosk} sells alone ${when}`, () => soldAlone(stage.history, kiosk, since).length >= sales);
+    return until(stage, `kiosk ${kiosk} sells alone ${when}`, () => soldOffline(stage.history, kiosk, since).length >= sales);
   };
   await sells('after the cut');
   if (killed.includes(kiosk)) {

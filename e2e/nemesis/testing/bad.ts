@@ -1,5 +1,5 @@
 import type { LogEntryView, LoggedCommand } from '../../../shared/api/responses';
-import type { BuyAnswer } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/buy';
 import type { Evidence } from '../checker';
 import type { Code } from '../findings';
 import type { Attempt, CommandAttempt, HistoryLine, ShowAttempt, Shown } from '../history';
@@ -35,7 +35,7 @@ class Spoiled {
   }
 
   /** The answer to an attempt. */
-  answer<T = BuyAnswer>(requestId: string, which = 0): Mutable<T> {
+  answer<T = BuyResponse>(requestId: string, which = 0): Mutable<T> {
     const { outcome } = this.tried(requestId, which);
     if (outcome.kind !== 'ok') throw new Error(`${requestId} has no answer`);
     return outcome.answer as unknown as Mutable<T>;

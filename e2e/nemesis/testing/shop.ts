@@ -1,5 +1,5 @@
 import { Tickets } from '../../../main/tickets';
-import type { Answer, CommandResult, LogEntryView, LoggedCommand } from '../../../shared/api/responses';
+import type { CommandResult, LogEntryView, LoggedCommand, Response } from '../../../shared/api/responses';
 import { ALPHA } from '../../../shared/constants';
 import type { EventSpec } from '../../../shared/domain/site';
 import type { Command, Member, Value } from '../../../shared/log/values';
@@ -44,7 +44,7 @@ export class Shop {
   }
 
   /** Commits a batch. @returns the answers in order */
-  commit(batch: readonly Issued[]): readonly Answer[] {
+  commit(batch: readonly Issued[]): readonly Response[] {
     const results = this.append({ kind: 'batch', at: 0, commands: batch.map(commandOf) });
     return batch.map(({ call }, index) => answerOf(call.op, call.requestId, results[index]!));
   }
@@ -54,7 +54,7 @@ export class Shop {
   }
 
   /** Adds or removes a kiosk, and fills the window after the change. */
-  change(requestId: string, change: 'add' | 'remove', kiosk: number): Answer {
+  change(requestId: string, change: 'add' | 'remove', kiosk: number): Response {
     const without = this.current.filter((other) => other !== kiosk);
     this.current = change === 'add' ? [...without, kiosk] : without;
     const command = { op: 'change' as const, ...base(requestId, 1), change: { kind: change, kiosk } };
@@ -65,7 +65,7 @@ export class Shop {
   }
 
   /** A kiosk's answer to a repeated request without the log; null if it needs the log. */
-  known(issued: Issued): Answer | null {
+  known(issued: Issued): Response | null {
     const result = this.tickets.answer(commandOf(issued));
     return result === null ? null : answerOf(issued.call.op, issued.call.requestId, result);
   }
@@ -114,7 +114,7 @@ function commandOf({ call, kiosk }: Issued): Command {
   }
 }
 
-function answerOf(op: CommandCall['op'], requestId: string, result: CommandResult): Answer {
+function answerOf(op: CommandCall['op'], requestId: string, result: CommandResult): Response {
   if (!result.ok) {
     const { reason, message, remaining } = result;
     return { ok: false, op, requestId, reason, message, ...(remaining === undefined ? {} : { remaining }) };

@@ -1,5 +1,5 @@
 import { Random } from '../../../main/simulator/random';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { Evidence } from '../checker';
 import { attemptOf, type CommandCall, type Frame, type HistoryLine, type ShowCall } from '../history';
 import { type Issued, Shop } from './shop';
@@ -28,7 +28,7 @@ const REUSED = 0.02;
 
 interface Waiting {
   readonly issued: Issued;
-  answer: Answer | null;
+  answer: Response | null;
 }
 
 /**
@@ -47,7 +47,7 @@ class Simulation {
   private readonly agenda: { readonly time: number; readonly run: () => void }[] = [];
   private batch: Waiting[] = [];
   private readonly asked: CommandCall[] = [];
-  private readonly sold: Extract<Answer, { op: 'buy'; ok: true }>[] = [];
+  private readonly sold: Extract<Response, { op: 'buy'; ok: true }>[] = [];
   private counter = 0;
   private left: number;
 
@@ -167,7 +167,7 @@ class Simulation {
     return { op: 'buy', requestId, items };
   }
 
-  private record(frame: Frame, call: CommandCall, answer: Answer): void {
+  private record(frame: Frame, call: CommandCall, answer: Response): void {
     this.history.push(attemptOf(frame, call, answer));
   }
 }

@@ -1,4 +1,4 @@
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { Evidence } from '../checker';
 import { attemptOf, type BuyCall, type CommandCall, type HistoryLine } from '../history';
 import { Shop } from './shop';
@@ -21,13 +21,13 @@ export class Story {
   readonly shop = new Shop({ match: 12, final: 3 });
   private now = 0;
 
-  do(call: CommandCall, { client = 'ann', kiosk = 1, end = 'answered', throughLog = false }: Where = {}): Answer {
+  do(call: CommandCall, { client = 'ann', kiosk = 1, end = 'answered', throughLog = false }: Where = {}): Response {
     const frame = this.frame(client, kiosk);
     const issued = { call, kiosk };
     const happens = end === 'answered' || end === 'unheard';
     const known = throughLog ? null : this.shop.known(issued);
     const answer = happens ? (known ?? this.shop.commit([issued])[0]!) : null;
-    const heard: Answer =
+    const heard: Response =
       end === 'answered' ? answer! : { ok: false, op: call.op, reason: end === 'not-sent' ? 'no_majority' : 'timeout', message: '' };
     this.history.push(attemptOf(frame, call, heard));
     return heard;

@@ -2,9 +2,9 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { build } from 'vite';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 
-export type LinedAnswer = Answer & { readonly line: number };
+export type LinedResponse = Response & { readonly line: number };
 
 export interface ProgramRun {
   readonly status: number;
@@ -65,9 +65,9 @@ export class ProgramClient {
 }
 
 /** The answers on standard output. Every line has to be one. */
-export function answersIn({ stdout }: { readonly stdout: string }): LinedAnswer[] {
+export function answersIn({ stdout }: { readonly stdout: string }): LinedResponse[] {
   return stdout
     .split('\n')
     .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as LinedAnswer);
+    .map((line) => JSON.parse(line) as LinedResponse);
 }

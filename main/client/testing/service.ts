@@ -1,11 +1,11 @@
 import { EventEmitter, once } from 'node:events';
 import type { Request } from '../../../shared/api/requests';
-import type { Answer, LogEntryView, ProgressAnswer } from '../../../shared/api/responses';
+import type { LogEntryView, ProgressResponse, Response } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { HELP_TEXT } from '../../../shared/commands/commandLine';
-import { SHOW_ENTRIES_MAX, type ShowAnswer } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../../shared/commands/show';
 
-type Handler = (request: Request, onProgress: (progress: ProgressAnswer) => void) => Promise<Answer> | Answer;
+type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
 /** A fake kiosk. The test gives its answers, and it keeps the requests. */
 export class FakeService implements KioskService {
@@ -15,7 +15,7 @@ export class FakeService implements KioskService {
 
   constructor(private readonly handler: Handler) {}
 
-  async handle(request: Request, _: Actor, onProgress: (progress: ProgressAnswer) => void = () => {}): Promise<Answer> {
+  async handle(request: Request, _: Actor, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     this.asked.push(request);
     this.arrivals.emit('asked');
     return this.handler(request, onProgress);
@@ -41,7 +41,7 @@ export class FakeService implements KioskService {
 }
 
 /** A committed sale of one ticket. */
-export function sold(request: Request, ticket = 1): Answer {
+export function sold(request: Request, ticket = 1): Response {
   const requestId = request.op === 'buy' ? (request.id ?? '') : '';
   return {
     ok: true,
@@ -60,7 +60,7 @@ export function sold(request: Request, ticket = 1): Answer {
 }
 
 /** The answer to `show` of a kiosk with `applied` entries: the founding, then one sale per slot. */
-export function shown(request: Extract<Request, { op: 'show' }>, applied: number): ShowAnswer {
+export function shown(request: Extract<Request, { op: 'show' }>, applied: number): ShowResponse {
   const limit = request.last ?? SHOW_ENTRIES_MAX;
   const from = Math.max(1, request.from ?? applied - limit + 1);
   const log: LogEntryView[] = [];

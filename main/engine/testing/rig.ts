@@ -4,7 +4,7 @@ import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, Event } from '../effects';
 import { Escrow } from '../escrow';
-import type { ReserveParts } from '../reserveDeps';
+import type { ReserveDeps } from '../reserveDeps';
 import { ENGINE_RULES } from '../rules';
 
 export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };
@@ -36,10 +36,10 @@ export class Rig {
     clock: () => 0,
     certificate: () => 'A',
     isRevoked: (_: string) => false,
-    maySellAlone: () => true,
+    maySellOffline: () => true,
     isFenced: () => false,
   };
-  readonly inputs: Parameters<ReserveParts['tell']>[0][] = [];
+  readonly inputs: Parameters<ReserveDeps['tell']>[0][] = [];
   readonly effects: Effect[] = [];
   readonly escrow: Escrow;
   private now = 0;
@@ -53,7 +53,7 @@ export class Rig {
       {
         config: this.config as unknown as EngineConfig,
         rules: ENGINE_RULES,
-        replica: this.replica as unknown as ReserveParts['replica'],
+        replica: this.replica as unknown as ReserveDeps['replica'],
         tickets: () => this.office.tickets,
         now: () => this.now,
         tell: (input) => this.inputs.push(input),
@@ -81,7 +81,7 @@ export class Rig {
   /** @returns true if the event is kept from the replica */
   step(event: Event): boolean {
     const isKept = this.escrow.intercepts(event);
-    this.escrow.review();
+    this.escrow.tick();
     return isKept;
   }
 
@@ -116,7 +116,7 @@ export class Rig {
   /** Applies a command in the next slot; by default the last one that the escrow proposed. */
   apply(command = this.proposed.at(-1)!): void {
     this.escrow.onApplied(command, this.office.apply(batch(command))!);
-    this.escrow.review();
+    this.escrow.tick();
   }
 
   /** The log no longer has this incarnation as a member. */

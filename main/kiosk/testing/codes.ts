@@ -6,7 +6,7 @@ import { loadTicketKey } from '../../site/ticketKeys';
 import type { Processes } from './processes';
 
 /** The secret in the codes of a sale's tickets. Only the log has it. */
-export async function secretOf(site: Processes, kiosk: number, requestId: string): Promise<number> {
+export async function saleSecret(site: Processes, kiosk: number, requestId: string): Promise<number> {
   const texts = await textsIn(site.data(kiosk));
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
 }
@@ -23,9 +23,9 @@ async function textsIn(folder: string, triesLeft = 10): Promise<readonly string[
 }
 
 /** The text of a ticket's QR code, signed with the site's key. */
-export async function codeOf(site: Processes, ticket: TicketCode): Promise<string> {
+export async function encodeTicket(site: Processes, ticket: TicketCode): Promise<string> {
   const { uid } = await site.editSite((file) => file);
   const key = await loadTicketKey(site.siteFolder, 1, uid);
-  if (!key.ok) throw new Error(key.sentence);
+  if (!key.ok) throw new Error(key.message);
   return ticketCode(ticket, key.value);
 }

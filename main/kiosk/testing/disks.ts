@@ -5,15 +5,15 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { Request } from '../../../shared/api/requests';
-import type { Answer, LogEntryView } from '../../../shared/api/responses';
+import type { LogEntryView, Response } from '../../../shared/api/responses';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../../shared/ballot';
-import type { BuyAnswer } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
-import type { ShowAnswer } from '../../../shared/commands/show';
+import type { ShowResponse } from '../../../shared/commands/show';
 import type { SiteFile } from '../../../shared/domain/site';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
-import { witnessFolder } from '../../site/folders';
+import { highWaterMarkFolder } from '../../site/folders';
 import { scan } from '../../storage/line';
 import type { PrivateHosts } from './hosts';
 import { DISKS, type Failure, type PrivateMounts } from './mounts';
@@ -180,7 +180,7 @@ export class DiskSite {
   }
 
   /** Sends a request to the kiosk's local socket. If the kiosk is unreachable, the answer says so. */
-  async ask(kiosk: number, request: Request): Promise<Answer> {
+  async ask(kiosk: number, request: Request): Promise<Response> {
     let connection = this.connections.get(kiosk);
     if (connection === undefined || connection.closed) {
       try {
@@ -194,13 +194,13 @@ export class DiskSite {
   }
 
   /** Buys one ticket and records the outcome. */
-  async buy(kiosk: number, id = this.newId(), timeoutMs = BUY_TIMEOUT_MS): Promise<Answer> {
-    const answer = await this.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
-    if (answer.ok) {
-      this.sold.set(id, (answer as BuyAnswer).tickets);
+  async buy(kiosk: number, id = this.newId(), timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
+    const response = await this.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
+    if (response.ok) {
+      this.sold.set(id, (response as BuyResponse).tickets);
       this.unknown.delete(id);
-    } else if (answer.reason === 'timeout') this.unknown.add(id);
-    return answer;
+    } else if (response.reason === 'timeout') this.unknown.add(id);
+    return response;
   }
 
   newId(): string {
@@ -208,10 +208,10 @@ export class DiskSite {
     return `sale-${this.counter}`;
   }
 
-  async show(kiosk: number): Promise<ShowAnswer> {
-    const answer = await this.ask(kiosk, { op: 'show', last: 1 });
-    if (!answer.ok) throw new Error(`kiosk ${kiosk}: ${answer.message}`);
-    return answer as ShowAnswer;
+  async show(kiosk: number): Promise<ShowResponse> {
+    const response = await this.ask(kiosk, { op: 'show', last: 1 });
+    if (!response.ok) throw new Error(`kiosk ${kiosk}: ${response.message}`);
+    return response as ShowResponse;
   }
 
   /** All applied entries of a kiosk, from slot 1 on. */
@@ -220,8 +220,8 @@ export class DiskSite {
     for (let from: number | undefined = 1; from !== undefined; ) {
       const page = await this.ask(kiosk, { op: 'show', from });
       if (!page.ok) throw new Error(`kiosk ${kiosk}: ${page.message}`);
-      entries.push(...(page as ShowAnswer).log);
-      from = (page as ShowAnswer).nextSlot;
+      entries.push(...(page as ShowResponse).log);
+      from = (page as ShowResponse).nextSlot;
     }
     return entries;
   }
@@ -231,7 +231,7 @@ export class DiskSite {
     await this.kiosk(kiosk).end('SIGKILL');
     await rm(this.data(kiosk), { recursive: true, force: true });
     const { uid } = JSON.parse(await readFile(this.site.siteFile, 'utf8')) as SiteFile;
-    await rm(path.join(witnessFolder(), `sales-${uid}`), { force: true });
+    await rm(path.join(highWaterMarkFolder(), `sales-${uid}`), { force: true });
     this.sold.clear();
     this.unknown.clear();
   }
@@ -241,14 +241,14 @@ export class DiskSite {
     const copy = path.join(this.site.folder, `kept-${kiosk}`);
     await cp(this.data(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
     const { incarnation } = JSON.parse(await readFile(path.join(copy, 'journal.exists'), 'utf8')) as { incarnation: string };
-    const witness = path.join(witnessFolder(), incarnation);
-    const witnessed = await readFile(witness);
+    const highWaterMark = path.join(highWaterMarkFolder(), incarnation);
+    const marked = await readFile(highWaterMark);
     const [sold, unknown] = [[...this.sold], [...this.unknown]];
     return async () => {
       for (const name of await readdir(this.data(kiosk))) await rm(path.join(this.data(kiosk), name), { recursive: true });
       await cp(copy, this.data(kiosk), { recursive: true });
       // Otherwise the kiosk would notice.
-      await writeFile(witness, witnessed);
+      await writeFile(highWaterMark, marked);
       this.sold.clear();
       for (const [id, tickets] of sold) this.sold.set(id, tickets);
       this.unknown.clear();

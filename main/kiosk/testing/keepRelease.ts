@@ -2,15 +2,15 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
-import type { BuyAnswer } from '../../../shared/commands/buy';
-import type { RefundsAnswer } from '../../../shared/commands/refunds';
+import type { BuyResponse } from '../../../shared/commands/buy';
+import type { RefundsResponse } from '../../../shared/commands/refunds';
 import { PERMISSIONS } from '../../../shared/constants';
 import type { AppliedEntry } from '../../../shared/log/appliedEntry';
-import { commandsOf } from '../../../shared/log/values';
+import { commandsIn } from '../../../shared/log/values';
 import { readArchive } from '../../storage';
 import { bundle } from './bundle';
-import { codeOf, secretOf } from './codes';
-import { keep, type Said } from './keptRelease';
+import { encodeTicket, saleSecret } from './codes';
+import { keep, type LocalizedMessage } from './keptRelease';
 import { level } from './level';
 import { officeDay } from './officeDay';
 import { Processes } from './processes';
@@ -38,7 +38,7 @@ export async function keepRelease(): Promise<void> {
 }
 
 /** Lets the kiosks sell. @returns what they say of it */
-async function history(site: Processes, hasty: string, release: string): Promise<Said> {
+async function history(site: Processes, hasty: string, release: string): Promise<LocalizedMessage> {
   site.programs = hasty;
   await open(site);
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
@@ -57,13 +57,17 @@ async function history(site: Processes, hasty: string, release: string): Promise
   await open(site);
   await officeDay(site, 3, 'third');
   await site.insist(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
-  const { sale, requestId, event, tickets } = await site.insist<BuyAnswer>(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
+  const { sale, requestId, event, tickets } = await site.insist<BuyResponse>(1, {
+    op: 'buy',
+    items: [{ n: 1, event: 'match' }],
+    id: 'last',
+  });
   const [number = 0] = tickets;
   await site.insist(1, { op: 'print', sale, tickets: [{ event, number }], id: 'print' });
-  const code = await codeOf(site, { sale, event, number, secret: await secretOf(site, 1, requestId) });
+  const code = await encodeTicket(site, { sale, event, number, secret: await saleSecret(site, 1, requestId) });
 
   const { state, log } = await level(site, MEMBERS);
-  const refunds = await site.insist<RefundsAnswer>(1, { op: 'refunds' });
+  const refunds = await site.insist<RefundsResponse>(1, { op: 'refunds' });
   await close(site);
   await checkCommands(site.data(1));
   return { show: { state, log }, refunds, code };
@@ -73,7 +77,7 @@ async function history(site: Processes, hasty: string, release: string): Promise
 async function checkCommands(data: string): Promise<void> {
   const used = new Set<string>();
   for await (const { value } of readArchive(data) as AsyncGenerator<AppliedEntry>)
-    for (const command of commandsOf(value)) for (const field of fieldsIn(command, command.op)) used.add(field);
+    for (const command of commandsIn(value)) for (const field of fieldsIn(command, command.op)) used.add(field);
   const fields = new Set(LOGGED_COMMANDS.flatMap(({ op, command }) => fieldsOf(command, op)));
   const unused = [...fields].filter((field) => !used.has(field));
   process.stdout.write(`not in the kept release: ${unused.join(', ')}\n`);

@@ -2,12 +2,12 @@ import { readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import type { RefundsAnswer } from '../../../shared/commands/refunds';
-import type { ShowAnswer } from '../../../shared/commands/show';
+import type { RefundsResponse } from '../../../shared/commands/refunds';
+import type { ShowResponse } from '../../../shared/commands/show';
 import { APP_VERSION } from '../../../shared/version';
 import { createAuthority } from '../../site/authority';
 import { writeAuthority } from '../../site/create';
-import { witnessFolder } from '../../site/folders';
+import { highWaterMarkFolder } from '../../site/folders';
 import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
 import { ensureAnchor } from '../../storage/anchor';
@@ -33,9 +33,9 @@ function dataFile(version: string): string {
 }
 
 /** What the release said of its data. */
-export interface Said {
-  readonly show: Pick<ShowAnswer, 'state' | 'log'>;
-  readonly refunds: RefundsAnswer;
+export interface LocalizedMessage {
+  readonly show: Pick<ShowResponse, 'state' | 'log'>;
+  readonly refunds: RefundsResponse;
   /** The code of a printed ticket that nobody has used. */
   readonly code: string;
 }
@@ -44,12 +44,12 @@ interface Kept {
   readonly uid: string;
   /** The public key of its tickets. */
   readonly key: string;
-  readonly said: Said;
+  readonly said: LocalizedMessage;
   /** The contents of all files, as Latin-1, by their paths from the site's folder. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function keep(site: Processes, program: string, said: Said): Promise<void> {
+export async function keep(site: Processes, program: string, said: LocalizedMessage): Promise<void> {
   const files: Record<string, string> = {};
   for (const kiosk of KIOSKS) {
     for (const entry of await readdir(site.data(kiosk), { recursive: true, withFileTypes: true })) {
@@ -86,11 +86,11 @@ export async function keptData(folder: string, version = RELEASES[0]!): Promise<
 async function mark(file: string, owner: { readonly incarnation: string }): Promise<void> {
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (made) => JSON.stringify({ ...owner, made, anchor }));
-  for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(witnessFolder(), name), { force: true });
+  for (const name of [owner.incarnation, `ledger-${owner.incarnation}`]) await rm(path.join(highWaterMarkFolder(), name), { force: true });
 }
 
 /** The site of the last release. Its certificates are new, since the old ones would have expired. */
-export async function keptSite(): Promise<{ readonly site: Processes; readonly said: Said }> {
+export async function keptSite(): Promise<{ readonly site: Processes; readonly said: LocalizedMessage }> {
   const site = await Processes.make();
   const { said, uid, key } = await keptData(site.folder);
   await site.editSite((file) => ({ ...file, uid }));

@@ -1,14 +1,14 @@
 import type { Request } from '../../../shared/api/requests';
-import type { GoodAnswer } from '../../../shared/commands';
+import type { OkResponse } from '../../../shared/commands';
 import { changesState } from '../../../shared/commands';
-import type { BuyAnswer } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/buy';
 import { parseLine } from '../../../shared/commands/commandLine';
-import type { AnswerOf } from '../../../shared/commands/definition';
+import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
-import { codeOf, secretOf } from './codes';
+import { encodeTicket, saleSecret } from './codes';
 import type { Processes } from './processes';
 
-type HoldAnswer = AnswerOf<HoldResult>;
+type HoldResponse = ResponseTo<HoldResult>;
 
 /**
  * A day at the box office, with every command that is written to the log except `change`. All of them must succeed.
@@ -20,20 +20,20 @@ export async function officeDay(site: Processes, kiosk: number, name: string): P
   const rained = `rained-${name}`;
   let count = 0;
 
-  function ask<A extends GoodAnswer>(asked: Request): Promise<A> {
+  function ask<A extends OkResponse>(asked: Request): Promise<A> {
     count += 1;
     const request = changesState(asked.op) ? { id: `${name}-${count}`, clerk: ann, ...asked } : asked;
     return site.insist<A>(kiosk, request as Request);
   }
-  function say<A extends GoodAnswer>(line: string): Promise<A> {
+  function say<A extends OkResponse>(line: string): Promise<A> {
     const parsed = parseLine(line, 'USD');
     if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message}`);
     return ask(parsed.request);
   }
-  const buy = (line: string) => say<BuyAnswer>(`buy ${line}`);
-  const ticketsOf = ({ items }: BuyAnswer) => items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
-  const codeIn = async ({ sale, requestId, event, tickets }: BuyAnswer, place: number) =>
-    codeOf(site, { sale, event, number: tickets[place]!, secret: await secretOf(site, kiosk, requestId) });
+  const buy = (line: string) => say<BuyResponse>(`buy ${line}`);
+  const ticketsOf = ({ items }: BuyResponse) => items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
+  const codeIn = async ({ sale, requestId, event, tickets }: BuyResponse, place: number) =>
+    encodeTicket(site, { sale, event, number: tickets[place]!, secret: await saleSecret(site, kiosk, requestId) });
 
   await say(`clerk add ${ann} --pin 4711 --name Ann`);
   await say(`clerk change ${ann} --pin 4712 --may sell,void,admit --name Ann K.`);
@@ -61,9 +61,9 @@ export async function officeDay(site: Processes, kiosk: number, name: string): P
   await ask({ op: 'payment', sale: match.sale, payment: { kind: 'cash', given: 2_000 } });
 
   // Of the first hold one ticket is left.
-  const { hold } = await say<HoldAnswer>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
+  const { hold } = await say<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
   await buy(`2 ${gala} --hold ${hold}`);
-  const other = await say<HoldAnswer>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
+  const other = await say<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);
   await say(`hold release ${other.hold}`);
 
   await ask({ op: 'print', sale: cash.sale, tickets: ticketsOf(cash) });

@@ -8,8 +8,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { placeAtFreePorts } from '../../../scripts/ports.mjs';
 import type { Request } from '../../../shared/api/requests';
-import type { Answer } from '../../../shared/api/responses';
-import type { GoodAnswer } from '../../../shared/commands';
+import type { Response } from '../../../shared/api/responses';
+import type { OkResponse } from '../../../shared/commands';
 import type { SiteFile } from '../../../shared/domain/site';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
@@ -19,13 +19,13 @@ const PROGRAMS = path.resolve(import.meta.dirname, '../../../out/main');
 const execute = promisify(execFile);
 const TRIES = 20;
 
-export type LinedAnswer = Answer & { readonly line: number };
+export type LinedResponse = Response & { readonly line: number };
 
 export interface ClientRun {
   readonly status: number;
   readonly stdout: string;
   readonly stderr: string;
-  readonly answers: readonly LinedAnswer[];
+  readonly answers: readonly LinedResponse[];
 }
 
 /** A site of headless kiosks as real processes, with its own ports and folder. */
@@ -79,11 +79,11 @@ export class Processes {
     }
     child.stdin.end(input);
     const [status] = (await once(child, 'close')) as [number];
-    const answers = output.stdout
+    const responses = output.stdout
       .split('\n')
       .filter((line) => line.startsWith('{'))
-      .map((line) => JSON.parse(line) as LinedAnswer);
-    return { status, ...output, answers };
+      .map((line) => JSON.parse(line) as LinedResponse);
+    return { status, ...output, answers: responses };
   }
 
   /** Runs the command-line client with one command, or with null for the lines of `input`. */
@@ -98,7 +98,7 @@ export class Processes {
   }
 
   /** Sends a request to the local socket. That is faster than a client process. */
-  async ask(kiosk: number, request: Request): Promise<Answer> {
+  async ask(kiosk: number, request: Request): Promise<Response> {
     const connection = await this.connect(kiosk);
     try {
       return await connection.execute(request);
@@ -108,13 +108,13 @@ export class Processes {
   }
 
   /** Repeats a request while the kiosks choose a leader or a write is slow. @throws if it is refused */
-  async insist<A extends GoodAnswer>(kiosk: number, request: Request): Promise<A> {
+  async insist<A extends OkResponse>(kiosk: number, request: Request): Promise<A> {
     for (let tries = 1; ; tries += 1) {
-      const answer = await this.ask(kiosk, request);
-      if (answer.ok) return answer as A;
-      if (tries < TRIES && answer.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
-      else if (tries === TRIES || (answer.reason !== 'no_majority' && answer.reason !== 'timeout'))
-        throw new Error(`${JSON.stringify(request)} at kiosk ${kiosk}: ${answer.message}`);
+      const response = await this.ask(kiosk, request);
+      if (response.ok) return response as A;
+      if (tries < TRIES && response.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
+      else if (tries === TRIES || (response.reason !== 'no_majority' && response.reason !== 'timeout'))
+        throw new Error(`${JSON.stringify(request)} at kiosk ${kiosk}: ${response.message}`);
     }
   }
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/responses';
-import type { StatusAnswer } from '../../../shared/commands/status';
+import type { StatusResponse } from '../../../shared/commands/status';
 import type { DiskSite } from './disks';
 
 /** Enough for an election on a busy machine. */
@@ -38,8 +38,8 @@ export async function sellUpTo(at: DiskSite, kiosk: number, total: number, atOnc
 /** Sells tickets until `isOver`, or until the kiosk can't sell. */
 export async function keepSelling(at: DiskSite, kiosk: number, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
-    const answer = await at.buy(kiosk, at.newId(), IMPATIENCE_MS);
-    if (!answer.ok && (answer.reason === 'faulty' || answer.reason === 'unreachable')) return;
+    const response = await at.buy(kiosk, at.newId(), IMPATIENCE_MS);
+    if (!response.ok && (response.reason === 'faulty' || response.reason === 'unreachable')) return;
   }
 }
 
@@ -47,7 +47,7 @@ export type Part = 'leader' | 'follower';
 
 /** The kiosk with this role, followed by the others. */
 export async function cast(at: DiskSite, kiosks: readonly number[], part: Part): Promise<readonly [number, ...number[]]> {
-  const { leader } = (await at.ask(kiosks[0]!, { op: 'status' })) as StatusAnswer;
+  const { leader } = (await at.ask(kiosks[0]!, { op: 'status' })) as StatusResponse;
   const victim = kiosks.find((kiosk) => (kiosk === leader) === (part === 'leader'))!;
   return [victim, ...kiosks.filter((kiosk) => kiosk !== victim)];
 }

@@ -3,11 +3,11 @@ import { access, lstat, open, rm, stat, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import { EXPIRY_WARNING_MS } from '../../../shared/constants';
 import type { SiteFile } from '../../../shared/domain/site';
-import { BUNDLE_FILES, type Bundle, bundleFolder, expiryOf, serialOf } from '../../site/load';
+import { BUNDLE_FILES, type Bundle, bundleFolder, readExpiry, readSerial } from '../../site/load';
 import { renewal } from '../../site/remedies';
 import { loadTicketPublicKeys, TICKET_KEY_FILE } from '../../site/ticketKeys';
 import { readOfflineSales } from '../offlineSales';
-import { ownerOf } from '../source';
+import { readOwner } from '../source';
 
 /** The result of one check. */
 export interface Check {
@@ -61,10 +61,10 @@ export async function checkCertificate(
   now: number,
 ): Promise<readonly Check[]> {
   const renew = renewal(kiosk);
-  const expires = expiryOf(bundle);
+  const expires = readExpiry(bundle);
   const date = new Date(expires).toISOString().slice(0, 10);
   const checks: Check[] = [];
-  if (site.revoked?.includes(serialOf(bundle.cert)) === true)
+  if (site.revoked?.includes(readSerial(bundle.cert)) === true)
     checks.push(bad('certificate', 'it is revoked: no kiosk links with it', `a new one, ${renew}`));
   else if (expires - now < EXPIRY_WARNING_MS)
     checks.push(warning('certificate', `it ends on ${date}, and no kiosk links with it after that`, renew));
@@ -84,7 +84,7 @@ export async function checkCertificate(
       checks.push(bad('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`));
   }
   const known = await loadTicketPublicKeys(folder);
-  if (!known.ok) checks.push(warning('keys', known.sentence, 'until then this kiosk knows no tickets of a changed key'));
+  if (!known.ok) checks.push(warning('keys', known.message, 'until then this kiosk knows no tickets of a changed key'));
   return checks;
 }
 
@@ -108,7 +108,7 @@ export async function checkData(data: string, uid: string, kiosk: number): Promi
     return bad('data folder', `${data} can't be written by this user`, 'run the kiosk and the doctor as the user whose folder it is');
   if (process.platform !== 'win32' && (found.mode & OTHERS) !== 0)
     return warning('data folder', `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
-  const owner = await ownerOf(data);
+  const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
     return bad(
       'data folder',
@@ -121,7 +121,7 @@ export async function checkData(data: string, uid: string, kiosk: number): Promi
 /** Checks that the offline sales in a data folder can be read. Returns null if there are none. */
 export async function checkLedger(data: string, uid: string): Promise<Check | null> {
   const sales = await readOfflineSales(data, uid);
-  if (!sales.ok) return bad('ledger', sales.sentence);
+  if (!sales.ok) return bad('ledger', sales.message);
   return sales.value.length === 0 ? null : good('ledger', `it has ${sales.value.length} offline sales, reported or not`);
 }
 

@@ -7,7 +7,7 @@ import { createServer as createTlsServer } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../scripts/ports.mjs';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
 import type { SiteFile } from '../../../shared/domain/site';
 import { skipOnWindows } from '../../../shared/testing/platform';
@@ -51,7 +51,7 @@ afterEach(async () => {
 /** Another kiosk, as far as the doctor sees it. @param date the time of its clock */
 async function peer(kiosk: number, as = kiosk, date: string | null = null): Promise<void> {
   const bundle = await loadBundle(folder, as);
-  if (!bundle.ok) throw new Error(bundle.sentence);
+  if (!bundle.ok) throw new Error(bundle.message);
   const server = https.createServer({ ...bundle.value, requestCert: true, rejectUnauthorized: true }, (_request, response) => {
     if (date !== null) response.setHeader('date', date);
     response.writeHead(404).end();
@@ -133,7 +133,7 @@ describe('the doctor', () => {
       what: expect.stringMatching(/tickets\.pub is missing; copy it from where/),
     });
     const authority = await readAuthority(folder, site);
-    if (!authority.ok) throw new Error(authority.sentence);
+    if (!authority.ok) throw new Error(authority.message);
     const expired = await createKioskCertificate(authority.value, 1, '127.0.0.1', -1);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.key'), expired.key);
     await writeFile(path.join(bundleFolder(folder, 1), 'kiosk.crt'), expired.cert);
@@ -173,7 +173,7 @@ describe('the doctor', () => {
       notSelling: 'kiosk 2 continued the site as generation 2; start each with --rejoin',
       version: '0',
     };
-    const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Answer) } as unknown as KioskService);
+    const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
     // The kiosk is running but waits for its port.
     expect(await find('port')).toMatchObject({ state: 'bad', what: expect.stringContaining('in use by another program') });
@@ -231,7 +231,7 @@ describe('the doctor', () => {
 
   it('lists characters of the site file that no font on this machine has', async () => {
     const loaded = await loadSite(siteFileIn(folder));
-    if (!loaded.ok) throw new Error(loaded.sentence);
+    if (!loaded.ok) throw new Error(loaded.message);
     const [event, ...events] = loaded.value.events;
     const named = {
       ...loaded.value,
@@ -307,7 +307,7 @@ describe('the doctor', () => {
 
 it('gives up on a peer that trickles its response', async () => {
   const bundle = await loadBundle(folder, 2);
-  if (!bundle.ok) throw new Error(bundle.sentence);
+  if (!bundle.ok) throw new Error(bundle.message);
   const server = createTlsServer({ ...bundle.value }, (socket) => {
     socket.on('error', () => undefined).write('HTTP/1.1 200 OK\r\nSlow: ');
     const trickle = setInterval(() => socket.write('x'), 100);

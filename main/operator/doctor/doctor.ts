@@ -5,10 +5,10 @@ import { dataFolder, demoSiteFile, fromCaller } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
 import type { Output } from '../../site/program';
 import { ownCommand, renewal } from '../../site/remedies';
-import { kioskOf } from '../place';
+import { parseKioskId } from '../place';
 import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';
 import { checkFonts } from './fonts';
-import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, statusOf } from './network';
+import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
 
 const DOCTOR_HELP = `${ownCommand('doctor')} <kiosk_id> [--site FILE] [--data DIR] [--json]
 
@@ -46,7 +46,7 @@ export async function runDoctor(args: readonly string[], output: Output): Promis
     return WELL;
   }
   const [word, ...more] = positionals;
-  const kiosk = kioskOf(word);
+  const kiosk = parseKioskId(word);
   if (kiosk === null || more.length > 0) {
     output.error(`give the number of a kiosk; see ${ownCommand('doctor')} --help\n`);
     return USAGE_ERROR;
@@ -62,17 +62,17 @@ export async function runDoctor(args: readonly string[], output: Output): Promis
 export async function examine(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
-  if (!site.ok) return [...checks, bad('site file', site.sentence)];
+  if (!site.ok) return [...checks, bad('site file', site.message)];
   const self = findKiosk(site.value, siteFile, kiosk);
-  if (!self.ok) return [...checks, bad('site file', self.sentence, 'name one of these')];
+  if (!self.ok) return [...checks, bad('site file', self.message, 'name one of these')];
   checks.push(good('site file', `site ${site.value.site}, ${site.value.kiosks.length} kiosks`));
   const folder = path.dirname(siteFile);
   const bundle = await loadBundle(folder, kiosk, site.value.uid);
   if (bundle.ok) checks.push(...(await checkCertificate(folder, site.value, kiosk, bundle.value, Date.now())));
-  else checks.push(bad('certificate', bundle.sentence, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
+  else checks.push(bad('certificate', bundle.message, `if this machine's clock is right: a new bundle, ${renewal(kiosk)}`));
   const data = givenData ?? dataFolder(site.value.site, kiosk);
   checks.push(...(await checkDisk(data, site.value.uid, kiosk)));
-  const status = await statusOf(data);
+  const status = await fetchStatus(data);
   checks.push(checkStatus(status, kiosk, siteFile));
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
   const linked = status?.connected ?? [];

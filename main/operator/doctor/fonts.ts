@@ -30,7 +30,7 @@ export async function checkFonts(
 ): Promise<readonly Check[]> {
   // Other systems have fonts for everything that can be typed on them.
   if (platform !== 'linux') return [];
-  const letters = lettersOf(site);
+  const letters = collectLetters(site);
   const known = await Promise.all(letters.map(has));
   if (known.includes(null)) return [];
   const missing = letters.filter((_, place) => known[place] === false);
@@ -46,7 +46,7 @@ export async function checkFonts(
 }
 
 /** All less common characters of the site file. */
-function lettersOf({ place, kiosks, events }: SiteFile): readonly string[] {
+function collectLetters({ place, kiosks, events }: SiteFile): readonly string[] {
   const names = [
     place,
     ...kiosks.map(({ name }) => name),

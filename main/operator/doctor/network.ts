@@ -3,7 +3,7 @@ import https from 'node:https';
 import net from 'node:net';
 import os from 'node:os';
 import type { PrinterState } from '../../../shared/api/printing';
-import type { StatusAnswer } from '../../../shared/commands/status';
+import type { StatusResponse } from '../../../shared/commands/status';
 import { certificateName, type KioskSpec, type SiteFile } from '../../../shared/domain/site';
 import { withTimeout } from '../../../shared/timeout';
 import { findEndpoint } from '../../client/address';
@@ -23,18 +23,18 @@ const SKEW_WARNING_S = 5;
 const SKEW_BAD_S = 300;
 
 /** The status of this kiosk's process; null if it is not running. */
-export async function statusOf(data: string): Promise<StatusAnswer | null> {
+export async function fetchStatus(data: string): Promise<StatusResponse | null> {
   try {
     const connection = await Connection.open(await findEndpoint(data));
-    const answer = await connection.execute({ op: 'status' });
+    const response = await connection.execute({ op: 'status' });
     connection.close();
-    return answer.ok && answer.op === 'status' ? answer : null;
+    return response.ok && response.op === 'status' ? response : null;
   } catch {
     return null;
   }
 }
 
-export function checkStatus(status: StatusAnswer | null, kiosk: number, siteFile: string): Check {
+export function checkStatus(status: StatusResponse | null, kiosk: number, siteFile: string): Check {
   if (status === null)
     return warning(
       'kiosk',
@@ -90,7 +90,7 @@ export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Che
   if (own.length === 0) return bad(name, 'this machine has no network address now', 'plug the cable in, or join the Wi-Fi');
   const remedy = `put an address of this machine into the site file (${own.join(' or ')}), or correct the name service`;
   if (isLoopback(host)) return bad(name, `others can't reach this kiosk at ${host}`, remedy);
-  const found = await addressesOf(host);
+  const found = await resolveHost(host);
   // Debian maps the machine's own name to a loopback address. The others ask the name service.
   const outside = found.length > 0 && found.every(isLoopback) ? await askNameServer(host) : found;
   if (outside.some((address) => own.includes(address))) return good(name, `${host} leads to this machine`);
@@ -110,7 +110,7 @@ function askNameServer(host: string): Promise<readonly string[]> {
     .finally(() => resolver.cancel());
 }
 
-async function addressesOf(host: string): Promise<readonly string[]> {
+async function resolveHost(host: string): Promise<readonly string[]> {
   return (await withTimeout(lookup(host, { all: true }), PEER_TIMEOUT_MS, host).catch(() => [])).map(({ address }) => address);
 }
 
@@ -118,7 +118,7 @@ async function addressesOf(host: string): Promise<readonly string[]> {
 export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle): Promise<readonly Check[]> {
   const name = `kiosk ${peer.id}`;
   const where = `${peer.host}:${peer.port}`;
-  const found = await addressesOf(peer.host);
+  const found = await resolveHost(peer.host);
   if (listenHost(site, peer) === undefined && found.length > 0 && found.every(isLoopback))
     return [bad(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine')];
   const began = Date.now();

@@ -3,7 +3,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { AppliedEntry } from '../../../shared/log/appliedEntry';
 import type { Command, Founding, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
-import { witnessFolder } from '../../site/folders';
+import { highWaterMarkFolder } from '../../site/folders';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';
 
@@ -73,7 +73,7 @@ export function sold(last: number, valueOfSlot = valueAt): { readonly entries: r
 
 /** Writes a data folder with this history, optionally with a snapshot of the last slot. */
 export async function folderOf(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
-  const store = await Store.open({ folder, witnesses: witnessFolder(), kiosk: 1, uid: UID });
+  const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);
   if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
   await store.close();
@@ -107,7 +107,7 @@ export async function soldOffline(folder: string, count: number, reported: numbe
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
     return { kind: 'batch', at: AT, commands: [command(slot, { ...what, incarnation })] };
   });
-  const store = await Store.open({ folder, witnesses: witnessFolder(), kiosk: 1, uid: UID });
+  const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);
   await store.record([
     { t: 'begun', uid: UID },

@@ -114,7 +114,7 @@ export class PrivateCups {
   }
 
   private async configure(printers: readonly string[]): Promise<void> {
-    const at = (...parts: string[]) => path.join(this.folder, ...parts);
+    const at = (...deps: string[]) => path.join(this.folder, ...deps);
     // CUPS runs no backend from a folder that its group can write to.
     for (const name of ['etc/ppd', 'cache', 'state/certs', 'spool', 'bin/backend', 'bin/filter', 'tmp', 'out'])
       await mkdir(at(name), { recursive: true, mode: 0o755 });

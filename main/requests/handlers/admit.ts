@@ -1,66 +1,71 @@
-import type { Answer, Refusal } from '../../../shared/api/responses';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
-import type { VerifyAnswer, VerifyRequest } from '../../../shared/commands/verify';
+import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
-import { dayOf } from '../../../shared/domain/day';
+import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/gate';
-import { said, say, wordsOf } from '../../../shared/i18n/messages';
+import { localized, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { reserveOfSale } from '../../tickets';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 import { refusing } from './responses';
 import type { Submitter } from './submitter';
 
 /** Lets somebody in with a ticket. The log decides whether it is the first time. */
-export async function admit(request: AdmitRequest, approver: string | undefined, submitter: Submitter, parts: KioskParts): Promise<Answer> {
+export async function admit(
+  request: AdmitRequest,
+  approver: string | undefined,
+  submitter: Submitter,
+  deps: HandlerDeps,
+): Promise<Response> {
   const base = submitter.base(request, approver);
-  const code = readTicket(request.code, parts);
-  if (!code.ok) return refusing('admit', base.requestId)('bad_code', wordsOf(code.why));
+  const code = readTicket(request.code, deps);
+  if (!code.ok) return refusing('admit', base.requestId)('bad_code', toMessageFields(code.why));
   const { ok: _, ...ticket } = code;
   const { action = 'in', manager, timeoutMs } = request;
-  const gate = gateOf(request, parts);
-  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...(manager ? { manager } : {}) }, submitter, parts, timeoutMs);
+  const gate = resolveGate(request, deps);
+  return submitAdmit({ op: 'admit', ...base, ...ticket, gate, action, ...(manager ? { manager } : {}) }, submitter, deps, timeoutMs);
 }
 
-export async function submitAdmit(command: AdmitCommand, submitter: Submitter, parts: KioskParts, timeoutMs?: number): Promise<Answer> {
-  const answer = await submitter.submit(command, timeoutMs);
-  return answer.ok ? answer : detailed(answer, command, parts);
+export async function submitAdmit(command: AdmitCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs?: number): Promise<Response> {
+  const response = await submitter.submit(command, timeoutMs);
+  return response.ok ? response : detailed(response, command, deps);
 }
 
 /** Checks a code by its signature, and by the log as far as it is known here. */
-export function verify(request: VerifyRequest, parts: KioskParts): VerifyAnswer | Refusal {
-  const code = readTicket(request.code, parts);
-  if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...wordsOf(code.why) };
+export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyResponse | Refusal {
+  const code = readTicket(request.code, deps);
+  if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
-  const tickets = parts.tickets();
+  const tickets = deps.tickets();
   const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. If this kiosk has the slot and the slot has no such sale, it is no
   // ticket.
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
-    return { ok: false, op: 'verify', reason: 'unknown_sale', ...say('never_made', sale) };
-  const at = parts.siteTime();
-  const known = isKnown ? tickets.checkAtGate({ ...ticket, at, gate: gateOf(request, parts) }) : null;
-  if (known?.ok === false) return { ...detailed(known, ticket, parts), op: 'verify' };
+    return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
+  const at = deps.siteTime();
+  const known = isKnown ? tickets.checkAtGate({ ...ticket, at, gate: resolveGate(request, deps) }) : null;
+  if (known?.ok === false) return { ...detailed(known, ticket, deps), op: 'verify' };
   return { ok: true, op: 'verify', sale, event, number, check: null, ...known, checked: isKnown ? 'log' : 'signature' };
 }
 
 /** Checks the signature, and refuses a stolen kiosk's unreported tickets even before the log knows of the theft. */
-function readTicket(text: string, { readCode, tickets, isRevoked, mayBeForged, escrow }: KioskParts): CodeCheck {
+function readTicket(text: string, { readCode, tickets, isRevoked, mayBeForged, escrow }: HandlerDeps): CodeCheck {
   const code = readCode(text);
   const reserve = code.ok && tickets().sale(code.sale) === null ? tickets().reserves.get(reserveOfSale(code.sale)) : undefined;
   if (reserve === undefined) return code;
-  if (isRevoked(reserve.certificate)) return { ok: false, why: said('ticket_of_thief', reserve.kiosk) };
+  if (isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
   // The thief also knows the reserves of the other kiosks. One that is connected reports its real sales within seconds.
-  return mayBeForged(text) && escrow.reaches(reserve) ? { ok: false, why: said('not_reported_by', reserve.kiosk) } : code;
+  return mayBeForged(text) && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }
 
 /** By default the gate lets in the events of today. */
-function gateOf({ gate }: { readonly gate?: string | undefined }, { siteTime, timeZone }: KioskParts): Gate {
-  return gate ?? dayOf(siteTime(), timeZone(), 0);
+function resolveGate({ gate }: { readonly gate?: string | undefined }, { siteTime, timeZone }: HandlerDeps): Gate {
+  return gate ?? dayRange(siteTime(), timeZone(), 0);
 }
 
 /** Adds when and where a ticket was used, when its sale was undone, or the date of its event. */
-function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, { tickets, timeZone }: KioskParts): Refusal {
+function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, { tickets, timeZone }: HandlerDeps): Refusal {
   const clock = (at: number) =>
     new Intl.DateTimeFormat('en-GB', { timeZone: timeZone(), dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
@@ -83,7 +88,7 @@ function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 's
       if (undone === undefined) return refusal;
       const { at, slot, kiosk, clerk } = undone;
       const message = `this ticket of sale ${sale} was refunded, at kiosk ${kiosk} on ${clock(at)}; let nobody in with it`;
-      return { ...refusal, ...say('ticket_undone', sale), message, undone: { at, slot, kiosk, clerk } };
+      return { ...refusal, ...messageFields('ticket_undone', sale), message, undone: { at, slot, kiosk, clerk } };
     }
     default:
       return refusal;

@@ -1,33 +1,33 @@
 import { randomInt } from 'node:crypto';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { BuyCommand, BuyRequest } from '../../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { askedItems } from '../../../shared/domain/reserves';
-import { say } from '../../../shared/i18n/messages';
-import type { KioskParts } from './deps';
-import { refusing, resultAnswer } from './responses';
+import { messageFields } from '../../../shared/i18n/messages';
+import type { HandlerDeps } from './deps';
+import { refusing, resultResponse } from './responses';
 import type { Submitter } from './submitter';
 
 const SECRETS_END = 2 ** 32;
 
 /** Without an event, tickets from a hold are for the event of the hold. */
-function ofHold({ items, hold }: BuyRequest, parts: KioskParts): BuyRequest['items'] {
-  const event = hold === undefined ? undefined : parts.tickets().programme.hold(hold)?.pool.spec.id;
+function ofHold({ items, hold }: BuyRequest, deps: HandlerDeps): BuyRequest['items'] {
+  const event = hold === undefined ? undefined : deps.tickets().programme.hold(hold)?.pool.spec.id;
   return event === undefined ? items : items.map((item) => ({ event, ...item }));
 }
 
-export async function buy(request: BuyRequest, approver: string | undefined, submitter: Submitter, parts: KioskParts): Promise<Answer> {
+export async function buy(request: BuyRequest, approver: string | undefined, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
   const base = submitter.base(request, approver);
   const { requestId } = base;
   const refuse = refusing('buy', requestId);
   const unready = await submitter.unready('buy', requestId);
   if (unready !== null) return unready;
   // The same request, made before and not answered yet.
-  const pending = parts.pending(requestId);
+  const pending = deps.pending(requestId);
   const earlier = pending?.op === 'buy' ? pending : null;
-  const soldHere = parts.escrow.ledger.ofRequest(requestId);
-  const before = soldHere === undefined ? (earlier?.items ?? parts.tickets().itemsOf(requestId)) : askedItems(soldHere);
-  const resolved = parts.tickets().resolve(ofHold(request, parts), base.at, before);
+  const soldHere = deps.escrow.ledger.ofRequest(requestId);
+  const before = soldHere === undefined ? (earlier?.items ?? deps.tickets().findItems(requestId)) : askedItems(soldHere);
+  const resolved = deps.tickets().resolve(ofHold(request, deps), base.at, before);
   if (!resolved.ok) return refuse('bad_request', resolved.words);
   // A repeat keeps the first payment unless the client gives another.
   const payment = request.payment ?? earlier?.payment;
@@ -43,32 +43,32 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
     secret: randomInt(1, SECRETS_END),
     ...submitter.drawer(base.clerk),
   };
-  return submitBuy(command, submitter, parts, request.timeoutMs);
+  return submitBuy(command, submitter, deps, request.timeoutMs);
 }
 
 /** Submits a saved buy again. @param restored an earlier process saved it */
-export async function resubmitBuy(command: BuyCommand, restored: boolean, submitter: Submitter, parts: KioskParts): Promise<Answer> {
+export async function resubmitBuy(command: BuyCommand, restored: boolean, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
   const { requestId } = command;
   const unready = await submitter.unready('buy', requestId);
   if (unready !== null) return unready;
   // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
-  if (restored && parts.escrow.ledger.ofRequest(requestId) === undefined && !(await parts.reads.confirm()))
-    return refusing('buy', requestId)('timeout', say('unknown_yet', requestId));
-  return submitBuy(command, submitter, parts);
+  if (restored && deps.escrow.ledger.ofRequest(requestId) === undefined && !(await deps.reads.confirm()))
+    return refusing('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
+  return submitBuy(command, submitter, deps);
 }
 
-async function submitBuy(command: BuyCommand, submitter: Submitter, parts: KioskParts, timeoutMs = BUY_TIMEOUT_MS): Promise<Answer> {
+async function submitBuy(command: BuyCommand, submitter: Submitter, deps: HandlerDeps, timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
   const { requestId } = command;
   const began = performance.now();
   const outcome = await submitter.outcome(command, timeoutMs);
   if ('ok' in outcome) {
     // Say why the reserve did not help. The reason stays: only the log's refusals are final.
-    return outcome.reason === 'no_majority' ? { ...outcome, ...parts.escrow.refusalOf(command), reason: outcome.reason } : outcome;
+    return outcome.reason === 'no_majority' ? { ...outcome, ...deps.escrow.findRefusal(command), reason: outcome.reason } : outcome;
   }
-  if (outcome.own || !outcome.result.ok) return resultAnswer('buy', requestId, outcome.result);
+  if (outcome.own || !outcome.result.ok) return resultResponse('buy', requestId, outcome.result);
   // The sale was made by an earlier try. It may have been cancelled or voided since, in a part of the log that this kiosk does not
   // have yet, so ask a majority first.
   const left = Math.max(0, timeoutMs - (performance.now() - began));
-  if (!(await parts.reads.confirm(left))) return refusing('buy', requestId)('timeout', say('sold_and_unsure', requestId));
-  return resultAnswer('buy', requestId, parts.escrow.ledger.answer(command) ?? parts.tickets().answer(command) ?? outcome.result);
+  if (!(await deps.reads.confirm(left))) return refusing('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
+  return resultResponse('buy', requestId, deps.escrow.ledger.answer(command) ?? deps.tickets().answer(command) ?? outcome.result);
 }

@@ -2,11 +2,11 @@ import type { KioskView, SaleView } from '../../../shared/api/service';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import type { CodeCheck } from '../../../shared/domain/codes';
 import type { ReserveView } from '../../../shared/domain/reserves';
-import type { Said } from '../../../shared/i18n/messages';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import type { Command, HeldBack } from '../../../shared/log/values';
 import type { Escrow } from '../../engine';
 import type { History } from '../../history/history';
-import type { OpenRequests } from '../../kiosk/pendingRequests';
+import type { PendingRequests } from '../../kiosk/pendingRequests';
 import type { Reads } from '../../kiosk/reads';
 import type { Addresses } from '../../mesh/addresses';
 import type { ReplicaView } from '../../paxos';
@@ -14,7 +14,7 @@ import type { Tickets } from '../../tickets';
 import type { Actions } from '../actions';
 
 /** What commands need of their kiosk. */
-export interface KioskParts {
+export interface HandlerDeps {
   readonly kiosk: number;
   readonly incarnation: string;
   readonly site: string;
@@ -23,14 +23,14 @@ export interface KioskParts {
   /** The time that the site agrees on, in ms since 1970. */
   readonly siteTime: () => number;
   /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
-  readonly problem: () => Said | null;
+  readonly problem: () => LocalizedMessage | null;
   /** This machine's clock is known to be wrong: no sales. */
   readonly isEarly: () => boolean;
   readonly view: () => KioskView;
   readonly replica: () => ReplicaView;
   /** The state of the application. */
   readonly tickets: () => Tickets;
-  readonly escrow: Pick<Escrow, 'ledger' | 'view' | 'refusalOf' | 'reaches'>;
+  readonly escrow: Pick<Escrow, 'ledger' | 'view' | 'findRefusal' | 'reaches'>;
   readonly reserves: () => readonly ReserveView[];
   /** A sale in this kiosk's ledger or in the log; null for none. */
   readonly sale: (id: string) => SaleView | null;
@@ -39,7 +39,7 @@ export interface KioskParts {
   readonly history: History;
   readonly actions: Pick<Actions, 'save'>;
   readonly reads: Reads;
-  readonly openRequests: OpenRequests;
+  readonly pendingRequests: PendingRequests;
   /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */
   readonly pending: (id: string) => Command | null;
   /** Checks format and signature only. */

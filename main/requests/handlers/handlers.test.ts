@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/responses';
 import { Programme } from '../../tickets/programme';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 import { Commands } from './index';
 
 /** A kiosk that reaches no majority. */
@@ -14,7 +14,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
     { id: 'over', remaining: 0 },
   ];
   const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], majority: false, selling: false, fetching, generation: 2 };
-  const parts = {
+  const deps = {
     site: 'test',
     kiosk: 1,
     tickets: () => ({ events: () => events, programme: new Programme() }),
@@ -23,7 +23,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
     view: () => ({ role: 'follower' }),
     recover: (heldBack: unknown) => void recovered.push(heldBack),
   };
-  return { commands: new Commands(parts as unknown as KioskParts), recovered };
+  return { commands: new Commands(deps as unknown as HandlerDeps), recovered };
 }
 
 it('a kiosk is not recovered while it installs a snapshot', async () => {
@@ -32,7 +32,7 @@ it('a kiosk is not recovered while it installs a snapshot', async () => {
     { have: 1, of: 1 },
   ]) {
     const { commands, recovered } = stranded(fetching);
-    expect(await commands.carryOut({ op: 'recover', site: 'test' })).toMatchObject({
+    expect(await commands.execute({ op: 'recover', site: 'test' })).toMatchObject({
       ok: false,
       reason: 'not_allowed',
       said: { code: 'recover_while_fetching' },
@@ -40,14 +40,14 @@ it('a kiosk is not recovered while it installs a snapshot', async () => {
     expect(recovered).toEqual([]);
   }
   const { commands, recovered } = stranded(null);
-  const ask = (more: object) => commands.carryOut({ op: 'recover', site: 'test', ...more });
+  const ask = (more: object) => commands.execute({ op: 'recover', site: 'test', ...more });
   expect(await ask({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
   expect(recovered).toEqual([undefined]);
 });
 
 it('recover needs the highest sold number of each event that has tickets left', async () => {
   const { commands, recovered } = stranded(null);
-  const ask = (...heldBack: { event: string; upTo: number }[]) => commands.carryOut({ op: 'recover', site: 'test', heldBack });
+  const ask = (...heldBack: { event: string; upTo: number }[]) => commands.execute({ op: 'recover', site: 'test', heldBack });
   expect(await ask()).toMatchObject({
     reason: 'bad_request',
     message: expect.stringMatching(
@@ -73,7 +73,7 @@ it.each([
     longest = Math.max(longest, to - from + 1);
     return Array.from({ length: to - from + 1 }, (_unused, index) => entry(from + index));
   };
-  const parts = {
+  const deps = {
     problem: () => null,
     siteTime: () => 0,
     replica: () => ({ members: [], leader: null }),
@@ -82,18 +82,18 @@ it.each([
     reads: { ageSeconds: () => 0 },
     history: { last: LAST, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
   };
-  const commands = new Commands(parts as unknown as KioskParts);
+  const commands = new Commands(deps as unknown as HandlerDeps);
   const slots: number[] = [];
-  let answers = 0;
-  for (let from: number | undefined = 1; from !== undefined; answers += 1) {
-    const answer = await commands.carryOut({ op: 'show', from, last: LAST, confirm: false, ...(event === undefined ? {} : { event }) });
-    if (!answer.ok || answer.op !== 'show') throw new Error(JSON.stringify(answer));
-    expect(answer.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
-    slots.push(...answer.log.map(({ slot }) => slot));
-    from = answer.nextSlot;
+  let responses = 0;
+  for (let from: number | undefined = 1; from !== undefined; responses += 1) {
+    const response = await commands.execute({ op: 'show', from, last: LAST, confirm: false, ...(event === undefined ? {} : { event }) });
+    if (!response.ok || response.op !== 'show') throw new Error(JSON.stringify(response));
+    expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
+    slots.push(...response.log.map(({ slot }) => slot));
+    from = response.nextSlot;
   }
   expect(slots).toEqual(Array.from({ length: LAST }, (_unused, index) => index + 1));
-  expect(answers).toBe(sales === 0 ? 1 : 11);
+  expect(responses).toBe(sales === 0 ? 1 : 11);
   expect(longest).toBe(64);
   // A shorter request ends earlier and names the next slot, unless the log ends there.
   for (const [from, last, nextSlot] of [
@@ -102,10 +102,10 @@ it.each([
     [LAST - 2, 2, LAST],
     [LAST + 5, 9, undefined],
   ] as const) {
-    expect(await commands.carryOut({ op: 'show', from, last, confirm: false })).toMatchObject({
+    expect(await commands.execute({ op: 'show', from, last, confirm: false })).toMatchObject({
       ok: true,
       ...(nextSlot === undefined ? {} : { nextSlot }),
     });
-    expect('nextSlot' in (await commands.carryOut({ op: 'show', from, last, confirm: false }))).toBe(nextSlot !== undefined);
+    expect('nextSlot' in (await commands.execute({ op: 'show', from, last, confirm: false }))).toBe(nextSlot !== undefined);
   }
 });

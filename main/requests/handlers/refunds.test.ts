@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { answerText } from '../../../shared/commands/output';
+import { formatResponse } from '../../../shared/commands/output';
 import type { Command } from '../../../shared/log/values';
 import { Tickets } from '../../tickets';
 import { batch, buy, event, founding } from '../../tickets/fixtures';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 import { refunds } from './refunds';
 
 it('lists what is left to refund of cancelled events, with totals', async () => {
@@ -11,11 +11,11 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
   tickets.apply(1, founding(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
-  const list = (of?: string) => refunds({ op: 'refunds', event: of }, { tickets: () => tickets } as KioskParts);
+  const list = (of?: string) => refunds({ op: 'refunds', event: of }, { tickets: () => tickets } as HandlerDeps);
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
-  expect(answerText(await list(), 'USD')).toBe('nothing is left to refund');
+  expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
-  expect(answerText(await list('gala'), 'USD').split('\n')).toEqual([
+  expect(formatResponse(await list('gala'), 'USD').split('\n')).toEqual([
     'void 2.1 --ticket gala/1,gala/2  24.00 cash',
     'void 2.2 --ticket gala/3  5.00 card',
     'left to refund: 2 sales, 3 tickets, 29.00; 24.00 of it in cash',
@@ -35,7 +35,7 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
   for (const of of ['gala', 'match']) run({ op: 'event', ...base(of), action: { kind: 'cancel', event: of } });
   expect(
-    answerText(await refunds({ op: 'refunds' }, { tickets: () => tickets } as KioskParts), 'USD')
+    formatResponse(await refunds({ op: 'refunds' }, { tickets: () => tickets } as HandlerDeps), 'USD')
       .split('\n')
       .sort(),
   ).toEqual([

@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/refunds';
 import type { Paid } from '../../../shared/domain/payment';
-import { refundOf } from '../../../shared/domain/takings';
+import { computeRefund } from '../../../shared/domain/takings';
 import { SaleMatcher, unknownEvent } from '../../tickets';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 
 /** Most sales in one answer. */
 const LISTED_MAX = 100;
@@ -12,8 +12,8 @@ const LISTED_MAX = 100;
 const SLICE_ROWS = 2_000;
 
 /** What is left to refund of cancelled events, as far as this kiosk knows: valid tickets that cost something. */
-export async function refunds({ event }: RefundsRequest, parts: KioskParts): Promise<Answer> {
-  const tickets = parts.tickets();
+export async function refunds({ event }: RefundsRequest, deps: HandlerDeps): Promise<Response> {
+  const tickets = deps.tickets();
   const events = tickets.events();
   if (event !== undefined && !events.some(({ id }) => id === event))
     return {
@@ -49,8 +49,8 @@ export async function refunds({ event }: RefundsRequest, parts: KioskParts): Pro
     }
   }
   const sum = (some: readonly DueRefund[]) => some.reduce((before, { total }) => before + total, 0);
-  const cashOf = ({ payment, worth, due: part }: NonNullable<ReturnType<typeof owed.get>>) =>
-    refundOf(payment, worth, worth - part, tickets.locality!.currency).cash;
+  const cashDue = ({ payment, worth, due: part }: NonNullable<ReturnType<typeof owed.get>>) =>
+    computeRefund(payment, worth, worth - part, tickets.locality!.currency).cash;
   return {
     ok: true,
     op: 'refunds',
@@ -58,6 +58,6 @@ export async function refunds({ event }: RefundsRequest, parts: KioskParts): Pro
     sales: due.length,
     tickets: due.reduce((before, one) => before + one.tickets.length, 0),
     total: sum(due),
-    cash: [...owed.values()].reduce((before, one) => before + cashOf(one), 0),
+    cash: [...owed.values()].reduce((before, one) => before + cashDue(one), 0),
   };
 }

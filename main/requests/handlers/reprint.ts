@@ -1,8 +1,8 @@
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
-import type { ReprintAnswer, ReprintRequest } from '../../../shared/commands/reprint';
-import { saidOf, say, wordsOf } from '../../../shared/i18n/messages';
-import type { KioskParts } from './deps';
+import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
+import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import type { HandlerDeps } from './deps';
 import { refusing } from './responses';
 
 const REPRINTS_KEPT = 1_000;
@@ -15,34 +15,41 @@ export class Reprinter {
   /** Null without a window. */
   printer: PrintPort | null = null;
   /** Earlier answers: a repeated request prints nothing. */
-  private readonly answers = new Map<string, ReprintAnswer>();
+  private readonly answers = new Map<string, ReprintResponse>();
 
-  constructor(private readonly parts: KioskParts) {}
+  constructor(private readonly deps: HandlerDeps) {}
 
-  async reprint(request: ReprintRequest, requestId: string): Promise<Answer> {
+  async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
     const refuse = refusing('reprint', requestId);
     const before = this.answers.get(requestId);
-    if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', say('id_reused', requestId));
-    const problem = this.parts.problem();
-    if (problem !== null) return refuse('faulty', wordsOf(problem));
-    const sale = this.parts.sale(request.sale);
-    if (sale === null) return refuse('unknown_sale', say('unknown_here', request.sale));
-    if (sale.status !== 'live') return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', say('no_tickets_left', sale.sale));
+    if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', messageFields('id_reused', requestId));
+    const problem = this.deps.problem();
+    if (problem !== null) return refuse('faulty', toMessageFields(problem));
+    const sale = this.deps.sale(request.sale);
+    if (sale === null) return refuse('unknown_sale', messageFields('unknown_here', request.sale));
+    if (sale.status !== 'live')
+      return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', messageFields('no_tickets_left', sale.sale));
     const all = sale.items.flatMap(({ event, tickets, printed, states }) =>
       tickets.flatMap((number, place) => (states[place] === 'void' ? [] : [{ event, number, copy: printed[place] ?? 0 }])),
     );
     const wanted = request.tickets ?? all.map(({ event, number }) => ({ event, number }));
     const found = wanted.map((ticket) => all.find(({ event, number }) => event === ticket.event && number === ticket.number));
-    if (found.includes(undefined)) return refuse('unknown_sale', say('not_all_of_sale', sale.sale));
-    if (this.printer === null) return refuse('not_allowed', say('no_window', sale.sale));
+    if (found.includes(undefined)) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
+    if (this.printer === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
     try {
       await this.printer(sale, wanted);
     } catch (error) {
-      return refuse('not_allowed', wordsOf(saidOf(error)));
+      return refuse('not_allowed', toMessageFields(describeError(error)));
     }
-    const answer: ReprintAnswer = { ok: true, op: 'reprint', requestId, sale: sale.sale, copies: found.map((ticket) => ticket?.copy ?? 0) };
-    this.answers.set(requestId, answer);
+    const response: ReprintResponse = {
+      ok: true,
+      op: 'reprint',
+      requestId,
+      sale: sale.sale,
+      copies: found.map((ticket) => ticket?.copy ?? 0),
+    };
+    this.answers.set(requestId, response);
     if (this.answers.size > REPRINTS_KEPT) this.answers.delete(this.answers.keys().next().value!);
-    return answer;
+    return response;
   }
 }

@@ -1,13 +1,13 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import type { Answer } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { ImportRequest } from '../../../shared/commands/import';
 import type { Report } from '../../../shared/commands/settle';
 import type { WriteOffRequest } from '../../../shared/commands/writeOff';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import { readLedger } from '../../storage';
 import { Ledger } from '../../tickets';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 import { refusing } from './responses';
 import type { Submitter } from './submitter';
 
@@ -16,13 +16,13 @@ export async function writeOff(
   request: WriteOffRequest,
   approver: string | undefined,
   submitter: Submitter,
-  parts: KioskParts,
-): Promise<Answer> {
+  deps: HandlerDeps,
+): Promise<Response> {
   const { op, reserve: id, soldUpTo, timeoutMs } = request;
   const base = submitter.base(request, approver);
-  const reserve = parts.tickets().reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && parts.escrow.reaches(reserve))
-    return refusing(op, base.requestId)('not_allowed', say('holder_runs', reserve.kiosk));
+  const reserve = deps.tickets().reserves.get(id);
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.escrow.reaches(reserve))
+    return refusing(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
 }
 
@@ -31,22 +31,22 @@ export async function importLedger(
   request: ImportRequest,
   approver: string | undefined,
   submitter: Submitter,
-  parts: KioskParts,
-): Promise<Answer> {
+  deps: HandlerDeps,
+): Promise<Response> {
   const { op, file, clerk, timeoutMs, id: requestId = submitter.newId() } = request;
   const refuse = refusing(op, requestId);
   const read = await readIfFile(file).catch(() => null);
   const first = read?.records[0];
-  if (read === null || first?.t !== 'begun' || first.uid !== parts.uid) return refuse('bad_request', say('no_ledger', file));
+  if (read === null || first?.t !== 'begun' || first.uid !== deps.uid) return refuse('bad_request', messageFields('no_ledger', file));
   const reports: Report[] = [];
-  for (const sale of new Ledger(parts.tickets, read.records).unreported()) {
-    const answer = await submitter.submit({ op, ...submitter.base({ clerk }, approver), sale }, timeoutMs);
-    if (!answer.ok) return { ...answer, requestId };
-    if (answer.op === op) reports.push(answer);
+  for (const sale of new Ledger(deps.tickets, read.records).unreported()) {
+    const response = await submitter.submit({ op, ...submitter.base({ clerk }, approver), sale }, timeoutMs);
+    if (!response.ok) return { ...response, requestId };
+    if (response.op === op) reports.push(response);
   }
   const sales = reports.flatMap((report) => report.sales);
-  if (read.tail === 'damaged') return refuse('not_allowed', say('ledger_in_part', file, sales.length));
-  return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: parts.tickets().applied };
+  if (read.tail === 'damaged') return refuse('not_allowed', messageFields('ledger_in_part', file, sales.length));
+  return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: deps.tickets().applied };
 }
 
 /** A pipe or a device could be read for ever. */

@@ -1,9 +1,9 @@
 import type { LogEntryView } from '../../../shared/api/responses';
-import { SHOW_ENTRIES_MAX, type ShowAnswer, type ShowRequest } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../../shared/commands/show';
 import { byDate } from '../../../shared/domain/eventTimes';
-import { englishOf } from '../../../shared/i18n/messages';
+import { toEnglish } from '../../../shared/i18n/messages';
 import { reserveAlarms } from '../../status/reserveViews';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 
 /** Maximum commands per `show` page: more would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
@@ -11,19 +11,19 @@ const SHOW_COMMANDS_MAX = 5_000;
 const SHOW_STEP = 64;
 
 /** The state, and a page of the log. */
-export async function show(request: ShowRequest, parts: KioskParts): Promise<ShowAnswer> {
-  const { history, reads } = parts;
-  const asked = request.confirm !== false && parts.problem() === null;
+export async function show(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
+  const { history, reads } = deps;
+  const asked = request.confirm !== false && deps.problem() === null;
   const confirmed = asked && (await reads.confirm());
-  const replica = parts.replica();
-  const tickets = parts.tickets();
+  const replica = deps.replica();
+  const tickets = deps.tickets();
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const { last } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
-  const events = byDate(tickets.events(), parts.siteTime()).filter((event) => request.event === undefined || event.id === request.event);
+  const events = byDate(tickets.events(), deps.siteTime()).filter((event) => request.event === undefined || event.id === request.event);
   const to = from + limit - 1;
-  const reserves = parts.reserves();
-  const alarms = reserveAlarms(tickets, reserves).map(englishOf);
+  const reserves = deps.reserves();
+  const alarms = reserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
     members: replica.members.map(({ kiosk }) => kiosk),

@@ -1,25 +1,25 @@
 import { formatBallot } from '../../../shared/ballot';
-import type { StatusAnswer } from '../../../shared/commands/status';
-import { englishOf } from '../../../shared/i18n/messages';
+import type { StatusResponse } from '../../../shared/commands/status';
+import { toEnglish } from '../../../shared/i18n/messages';
 import { APP_VERSION } from '../../../shared/version';
 import { RUNTIME } from '../../status/runtime';
-import type { KioskParts } from './deps';
+import type { HandlerDeps } from './deps';
 
-export function status(parts: KioskParts): StatusAnswer {
-  const replica = parts.replica();
-  const problem = parts.problem();
-  const { role, reason, kiosks, warnings, site } = parts.view();
-  const [reserves, reserve] = [parts.reserves(), parts.escrow.view()];
+export function status(deps: HandlerDeps): StatusResponse {
+  const replica = deps.replica();
+  const problem = deps.problem();
+  const { role, reason, kiosks, warnings, site } = deps.view();
+  const [reserves, reserve] = [deps.reserves(), deps.escrow.view()];
   return {
     ok: true,
     op: 'status',
-    kiosk: parts.kiosk,
+    kiosk: deps.kiosk,
     currency: site.currency,
-    incarnation: parts.incarnation,
+    incarnation: deps.incarnation,
     role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
-    applied: parts.tickets().applied,
+    applied: deps.tickets().applied,
     committed: replica.chosen,
     members: replica.members.map(({ kiosk }) => kiosk),
     connected: problem === null ? [...replica.connected].sort((a, b) => a - b) : [],
@@ -27,10 +27,10 @@ export function status(parts: KioskParts): StatusAnswer {
     pid: process.pid,
     runtime: RUNTIME,
     version: APP_VERSION,
-    problem: problem === null ? null : englishOf(problem),
+    problem: problem === null ? null : toEnglish(problem),
     notSelling: reason,
     lost: kiosks.filter(({ standing }) => standing === 'lost').map(({ id }) => id),
-    warnings: warnings.map(englishOf),
+    warnings: warnings.map(toEnglish),
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(reserve === null ? {} : { reserve }),
   };

@@ -46,8 +46,8 @@ describe('a candidate', () => {
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
-    const alone = new Bench(9, [FOUNDED]);
-    expect(() => alone.campaign()).toThrow('no campaign');
+    const offline = new Bench(9, [FOUNDED]);
+    expect(() => offline.campaign()).toThrow('no campaign');
     const heir = new Bench(9, [FOUNDED]);
     const leading = ballot(3, 2);
     heir.from(2, { t: 'prepare', ballot: leading, from: 2 });

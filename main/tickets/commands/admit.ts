@@ -1,14 +1,14 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
 import { isOnDay } from '../../../shared/domain/gate';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import type { Key, LastAdmission } from '../admissions';
 import type { Pool } from '../pool';
 import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
 import { numbersIn, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
-import { placeOf } from '../ticketIndex';
-import type { Meaning, State } from './handler';
+import { findTicketIndex } from '../ticketIndex';
+import type { CommandHandler, State } from './handler';
 
 /** A ticket at a gate. */
 export type Scanned = Pick<AdmitCommand, 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at'>;
@@ -25,8 +25,8 @@ interface Genuine {
 }
 
 /** A ticket lets one person in, whoever scans it where: the log decides who was first. */
-export const admit: Meaning<AdmitCommand> = {
-  contents: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
+export const admit: CommandHandler<AdmitCommand> = {
+  fingerprint: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
 
   apply(state, command, slot) {
     const ticket = genuine(state, command);
@@ -39,14 +39,15 @@ export const admit: Meaning<AdmitCommand> = {
       state.admissions.add(key, { slot, at, kiosk, clerk });
       pool.inside += 1;
     } else {
-      if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', say('no_reentry', pool.spec.name));
+      if (action === 'out' && pool.spec.reentry !== true)
+        return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
       // After a refund its place stays taken because somebody used it, and whoever is inside can still leave.
       if (action === 'undo' && returned !== null) return returned;
-      if (last?.standing !== 'in') return refused('admit', 'not_inside', say('not_inside', number, event));
+      if (last?.standing !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
       if (action === 'undo' && command.manager !== true) {
-        if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', say('undo_late'));
+        if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
         // Otherwise a clerk could undo a colleague's scan of a friend's ticket, and take the money back.
-        if (last.admission.clerk !== clerk) return refused('admit', 'too_late', say('undo_other', last.admission.clerk));
+        if (last.admission.clerk !== clerk) return refused('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
       }
       if (action === 'out') state.admissions.leave(last);
       else state.admissions.undo(last);
@@ -69,10 +70,10 @@ function genuine(state: State, scanned: Scanned): Genuine | Refused {
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return unreported(state, scanned);
   // Signed, but by somebody who does not know the sale.
-  if (sale.secret !== secret) return refused('admit', 'bad_code', say('ticket_forged', id));
+  if (sale.secret !== secret) return refused('admit', 'bad_code', messageFields('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
-  if (item === undefined) return refused('admit', 'unknown_sale', say('not_of_sale', id, number, event));
-  const place = placeOf(sale, event, number);
+  if (item === undefined) return refused('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
+  const place = findTicketIndex(sale, event, number);
   const key = { sale: sale.row, place };
   const returned = sale.status !== 'live' ? notLive('admit', sale) : sale.returned[place] ? refunded('admit', sale) : null;
   return { ok: true, pool: item.pool, key, returned, told: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
@@ -82,7 +83,7 @@ function genuine(state: State, scanned: Scanned): Genuine | Refused {
 function unreported(state: State, { sale, event, number }: Scanned): Genuine | Refused {
   const reserve = state.reserves.get(reserveOfSale(sale));
   if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
-  if (reserve.state === 'stolen') return refused('admit', 'bad_code', say('ticket_of_thief', reserve.kiosk));
+  if (reserve.state === 'stolen') return refused('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
   const key = unreportedKey(state, event, number);
   const pool = state.programme.get(event)!;
   return { ok: true, pool, key, returned: null, told: { check: null, unreported: true }, last: state.admissions.find(key) };
@@ -102,13 +103,13 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 function refusalAtGate(state: State, { pool, returned, last }: Genuine, { event, number, gate, at }: Scanned): Refused | null {
   if (returned !== null) return returned;
   const { spec, cancelled } = pool;
-  if (cancelled) return refused('admit', 'cancelled', say('event_cancelled', spec.name));
+  if (cancelled) return refused('admit', 'cancelled', messageFields('event_cancelled', spec.name));
   const isHere = typeof gate === 'string' ? gate === event : isOnDay(spec, gate, at);
-  if (!isHere) return { ...refused('admit', 'wrong_event', say('wrong_event', spec.name)), event };
+  if (!isHere) return { ...refused('admit', 'wrong_event', messageFields('wrong_event', spec.name)), event };
   if (last?.standing === 'out' && spec.reentry === true) return null;
   const first = (last ?? (pool.isSoldTwice(number) ? otherHolder(state, event, number) : null))?.admission;
   if (first === undefined) return null;
-  return { ...refused('admit', 'already_used', say('used_before', number, event, first.kiosk)), first };
+  return { ...refused('admit', 'already_used', messageFields('used_before', number, event, first.kiosk)), first };
 }
 
 /** Who was admitted with another valid ticket of a number that was sold twice. There is only one place. */
@@ -117,7 +118,7 @@ function otherHolder({ reserves, sales, admissions }: State, event: string, numb
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
   );
   for (const sale of ids.map((id) => sales.find(id)!)) {
-    const place = placeOf(sale, event, number);
+    const place = findTicketIndex(sale, event, number);
     const last = admissions.find({ sale: sale.row, place });
     if (last !== null && !sale.returned[place]) return last;
   }

@@ -1,24 +1,24 @@
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { inCoins } from '../../../shared/domain/money';
 import type { Paid, Payment } from '../../../shared/domain/payment';
-import { paidOf, takingsOf } from '../../../shared/domain/takings';
-import { say } from '../../../shared/i18n/messages';
+import { computePaid, computeTakings } from '../../../shared/domain/takings';
+import { messageFields } from '../../../shared/i18n/messages';
 import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknownHold } from '../refusals';
-import { type NewSale, type SaleItem, saleResult, ticketsOf } from '../sales';
+import { countTickets, type NewSale, type SaleItem, saleResult } from '../sales';
 import { notOpen } from '../shifts';
-import type { Meaning, State } from './handler';
+import type { CommandHandler, State } from './handler';
 import { recall, tooFew } from './recall';
 
 /** All items or none. Two kiosks may want the last ticket: the order of the log decides. */
-export const buy: Meaning<BuyCommand> = {
+export const buy: CommandHandler<BuyCommand> = {
   // With another payment it is still the same sale: the first answer says how it was paid.
-  contents: ({ items }) => [items],
+  fingerprint: ({ items }) => [items],
 
   apply(state, command, slot, index) {
     const { programme, shifts, sales, locality } = state;
-    const order = orderOf(state, command);
+    const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const { wanted, lines, total } = order;
     const held = command.hold === undefined ? null : programme.hold(command.hold);
@@ -33,15 +33,15 @@ export const buy: Meaning<BuyCommand> = {
       if (short !== null) return short;
     }
     for (const { pool, categoryIndex } of lines) {
-      const left = pool.leftOf(categoryIndex);
+      const left = pool.remainingIn(categoryIndex);
       if (left === null) continue;
       const { name } = pool.spec.categories[categoryIndex]!;
       const n = command.items.reduce((sum, item, place) => {
         const line = lines[place]!;
         return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
       }, 0);
-      if (left === 0) return refused('buy', 'sold_out', say('category_sold_out', name, pool.spec.name));
-      if (n > left) return refused('buy', 'not_enough', say('category_not_enough', name, pool.spec.name, left, n));
+      if (left === 0) return refused('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
+      if (n > left) return refused('buy', 'not_enough', messageFields('category_not_enough', name, pool.spec.name, left, n));
     }
     const { currency } = locality!;
     const payment = paymentFor(command, total, currency);
@@ -58,7 +58,7 @@ export const buy: Meaning<BuyCommand> = {
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, remaining: items[0]!.pool.left, items };
     sales.add(sale);
     if (shift !== null)
-      shifts.count(shift, 'sold', { kind: payment.kind, tickets: ticketsOf(sale), takings: takingsOf(payment, total, currency) });
+      shifts.count(shift, 'sold', { kind: payment.kind, tickets: countTickets(sale), takings: computeTakings(payment, total, currency) });
     return saleResult(sale);
   },
 };
@@ -74,7 +74,7 @@ interface Order {
 }
 
 /** Refused if something in it is not on sale. */
-export function orderOf({ programme }: State, command: BuyCommand): Order | Refused {
+export function resolveOrder({ programme }: State, command: BuyCommand): Order | Refused {
   const wanted = new Map<Pool, number>();
   const lines: Omit<SaleItem, 'tickets'>[] = [];
   let total = 0;
@@ -95,20 +95,23 @@ export function orderOf({ programme }: State, command: BuyCommand): Order | Refu
 
 /** How a buy is paid. Refused if the customer was told another total. */
 export function paymentFor({ expects, payment }: BuyCommand, total: number, currency: string): Paid | Refused {
-  if (expects !== undefined && expects !== total) return refused('buy', 'price_changed', say('price_changed', total, expects, currency));
+  if (expects !== undefined && expects !== total)
+    return refused('buy', 'price_changed', messageFields('price_changed', total, expects, currency));
   return pay('buy', payment, total, currency);
 }
 
 /** How a total is paid, or why it can't be. */
 export function pay(op: Command['op'], payment: Payment | undefined, total: number, currency: string): Paid | Refused {
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
-  if (kind === 'free' && total > 0) return refused(op, 'not_paid', say('not_free', total, currency));
+  if (kind === 'free' && total > 0) return refused(op, 'not_paid', messageFields('not_free', total, currency));
   if (payment?.kind === 'split') {
     const fits = payment.cash < total && inCoins(payment.cash, currency) === payment.cash;
-    return fits ? paidOf(kind, payment.cash, total, currency) : refused(op, 'not_paid', say('part_unfit', total, payment.cash, currency));
+    return fits
+      ? computePaid(kind, payment.cash, total, currency)
+      : refused(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
   }
   const due = inCoins(total, currency);
   const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
-  if (given < due) return refused(op, 'not_paid', say('not_paid', due, given, currency));
-  return paidOf(kind, given, total, currency);
+  if (given < due) return refused(op, 'not_paid', messageFields('not_paid', due, given, currency));
+  return computePaid(kind, given, total, currency);
 }

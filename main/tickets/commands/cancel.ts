@@ -1,20 +1,20 @@
 import type { CommandResult } from '../../../shared/api/responses';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { RequestId } from '../../../shared/commands/fields';
-import { takingsOf } from '../../../shared/domain/takings';
-import { say } from '../../../shared/i18n/messages';
+import { computeTakings } from '../../../shared/domain/takings';
+import { messageFields } from '../../../shared/i18n/messages';
 import type { Command } from '../../../shared/log/values';
 import { notLive, refused } from '../refusals';
-import { placesLeft, type Sale, saleId, soldItems, totalOf } from '../sales';
-import type { Meaning } from './handler';
+import { placesLeft, type Sale, saleId, soldItems, totalPrice } from '../sales';
+import type { CommandHandler } from './handler';
 import { isUsed, takeBack, uncount } from './takeBack';
 
 /**
  * If the request was not sold yet, it is refused for ever. If it was, its tickets go back, unless they may be in a
  * customer's hand.
  */
-export const cancel: Meaning<CancelCommand> = {
-  contents: ({ target }) => [target],
+export const cancel: CommandHandler<CancelCommand> = {
+  fingerprint: ({ target }) => [target],
 
   apply(state, command, slot, index) {
     const { sales, requests, locality } = state;
@@ -37,12 +37,13 @@ export const cancel: Meaning<CancelCommand> = {
     }
     if (sale.status === 'cancelled' || sale.status === 'never') return done(null);
     if (sale.status === 'void') return notLive('cancel', sale);
-    if (sale.returned.includes(true)) return refused('cancel', 'already_void', say('refunded_in_part', saleId(sale)));
+    if (sale.returned.includes(true)) return refused('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
     const places = placesLeft(sale);
     const unseen = sale.receipts === 0 && sale.claims.every((claims, place) => claims === 0 && !isUsed(state, sale, place));
-    if (!unseen) return refused('cancel', 'printed', say('printed', saleId(sale)));
-    const { cash } = takingsOf(sale.payment, totalOf(sale), locality!.currency);
-    if (sale.shift !== null && !state.shifts.holds(sale.shift, cash)) return refused('cancel', 'not_allowed', say('refund_short'));
+    if (!unseen) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
+    const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+    if (sale.shift !== null && !state.shifts.holds(sale.shift, cash))
+      return refused('cancel', 'not_allowed', messageFields('refund_short'));
     takeBack(state, slot, sale, places, command);
     uncount(state, sale);
     return done(sale);
@@ -56,5 +57,5 @@ export function cancelledBy(command: Command): RequestId | null {
 
 /** Only sales can be cancelled. */
 function notCancellable(target: string): CommandResult {
-  return refused('cancel', 'not_allowed', say('not_cancellable', target));
+  return refused('cancel', 'not_allowed', messageFields('not_cancellable', target));
 }

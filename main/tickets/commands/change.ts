@@ -1,13 +1,13 @@
 import type { ChangeCommand } from '../../../shared/commands/change';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import { refused, withdrawn } from '../refusals';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 import { lent } from './recall';
 
 /** The leader has decided what becomes of the change; the log carries its answer. */
-export const change: Meaning<ChangeCommand> = {
+export const change: CommandHandler<ChangeCommand> = {
   // A kiosk's id is its identity, and each kiosk fills in the address that it knows: with another one it is the same addition.
-  contents: ({ change: what }) => [what.kind, what.kiosk, ...(what.kind === 'address' ? [what.host, what.port] : [])],
+  fingerprint: ({ change: what }) => [what.kind, what.kiosk, ...(what.kind === 'address' ? [what.host, what.port] : [])],
 
   apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {
     switch (outcome) {
@@ -15,9 +15,9 @@ export const change: Meaning<ChangeCommand> = {
       case 'done':
         return { ok: true, op: 'change', slot };
       case 'change_pending':
-        return refused('change', 'change_pending', say('change_pending'));
+        return refused('change', 'change_pending', messageFields('change_pending'));
       case 'unknown_kiosk':
-        return refused('change', 'unknown_kiosk', say('no_member', kiosk));
+        return refused('change', 'unknown_kiosk', messageFields('no_member', kiosk));
       case 'lent':
         reserves.recallFrom(kiosk, now);
         return lent(
@@ -27,9 +27,9 @@ export const change: Meaning<ChangeCommand> = {
       case 'withdrawn':
         return withdrawn();
       case 'not_allowed':
-        return refused('change', 'not_allowed', say('change_not_allowed', kind, kiosk));
+        return refused('change', 'not_allowed', messageFields('change_not_allowed', kind, kiosk));
       case undefined:
-        return refused('change', 'not_allowed', say('change_alone'));
+        return refused('change', 'not_allowed', messageFields('change_alone'));
     }
   },
 };

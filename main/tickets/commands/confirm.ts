@@ -1,26 +1,26 @@
 import type { CommandResult } from '../../../shared/api/responses';
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import { refused, unknownSale } from '../refusals';
 import type { PaperTable } from '../sales';
-import { placeOf } from '../ticketIndex';
-import type { Meaning } from './handler';
+import { findTicketIndex } from '../ticketIndex';
+import type { CommandHandler } from './handler';
 
 /** The paper is there or certainly not, whatever has become of the sale since. */
 export const confirm = {
-  contents: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
+  fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
   apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
     const sale = sales.find(id);
-    const places = sale === null ? [-1] : tickets.map(({ event, number }) => placeOf(sale, event, number));
+    const places = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (sale === null || places.includes(-1)) return unknownSale('confirm', id);
     if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
     // No printer was given a ticket that nobody claimed.
-    if (places.some((place) => sale.claims[place] === 0)) return refused('confirm', 'not_allowed', say('not_claimed', id));
+    if (places.some((place) => sale.claims[place] === 0)) return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
     for (const [index, place] of places.entries()) {
       if (missing === undefined) sales.confirm(sale, place);
       else if (sale.claims[place] === (missing[index] ?? -1) + 1) sales.unclaim(sale, place);
     }
     return { ok: true, op: 'confirm', sale: id, slot };
   },
-} satisfies Meaning<ConfirmCommand>;
+} satisfies CommandHandler<ConfirmCommand>;

@@ -1,28 +1,28 @@
 import type { CommandResult } from '../../../shared/api/responses';
 import type { EventCommand } from '../../../shared/commands/event';
-import { momentOf } from '../../../shared/domain/eventTimes';
+import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import { Pool } from '../pool';
 import { refused, unknownCategory, unknownEvent } from '../refusals';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 
 /** Events that a site can have, those that are over counted. */
 const MAX_EVENTS = 1_000;
 /** Categories that an event can have had. */
 const MAX_CATEGORIES = 200;
 
-export const event: Meaning<EventCommand> = {
-  contents: ({ action }) => [action],
+export const event: CommandHandler<EventCommand> = {
+  fingerprint: ({ action }) => [action],
 
   apply({ programme, now }, { action }, slot) {
     if (action.kind === 'create') {
       const { event } = action;
-      if (programme.get(event.id) !== undefined) return refused('event', 'not_allowed', say('event_exists', event.id));
-      if (programme.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', say('events_full', MAX_EVENTS));
+      if (programme.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
+      if (programme.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
       const twice = repeated(event.categories);
-      if (twice !== null) return refused('event', 'not_allowed', say('category_twice', twice));
-      if (endsFirst(event)) return refused('event', 'not_allowed', say('ends_first'));
+      if (twice !== null) return refused('event', 'not_allowed', messageFields('category_twice', twice));
+      if (endsFirst(event)) return refused('event', 'not_allowed', messageFields('ends_first'));
       programme.add(new Pool(event));
       return { ok: true, op: 'event', event: event.id, slot };
     }
@@ -33,7 +33,7 @@ export const event: Meaning<EventCommand> = {
         pool.cancel();
         break;
       case 'open':
-        if (pool.cancelled) return refused('event', 'not_allowed', say('event_cancelled', pool.spec.name));
+        if (pool.cancelled) return refused('event', 'not_allowed', messageFields('event_cancelled', pool.spec.name));
         pool.reopen(now);
         break;
       case 'close':
@@ -60,15 +60,15 @@ function change(pool: Pool, action: Changed, now: number): CommandResult | null 
     return refused(
       'event',
       'not_allowed',
-      pool.lent > 0 ? say('below_lent', smallest, pool.spec.name) : say('below_sold', smallest, pool.spec.name),
+      pool.lent > 0 ? messageFields('below_lent', smallest, pool.spec.name) : messageFields('below_sold', smallest, pool.spec.name),
     );
   const twice = repeated(categories ?? []);
-  if (twice !== null) return refused('event', 'not_allowed', say('category_twice', twice));
+  if (twice !== null) return refused('event', 'not_allowed', messageFields('category_twice', twice));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
   if (times.length > 0 && endsFirst({ ...pool.spec, ...Object.fromEntries(times) }))
-    return refused('event', 'not_allowed', say('ends_first'));
+    return refused('event', 'not_allowed', messageFields('ends_first'));
   const known = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
-  if (known.size > MAX_CATEGORIES) return refused('event', 'not_allowed', say('categories_full', pool.spec.id, MAX_CATEGORIES));
+  if (known.size > MAX_CATEGORIES) return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
   const forSale = new Map((categories ?? pool.categories).map((category) => [category.id, category]));
   for (const { category: id, price } of prices ?? []) {
     const category = forSale.get(id);
@@ -92,7 +92,7 @@ function change(pool: Pool, action: Changed, now: number): CommandResult | null 
 
 /** Whether an event ends before it starts. */
 function endsFirst({ starts, ends }: Pick<Changed, 'starts' | 'ends'>): boolean {
-  return typeof starts === 'string' && typeof ends === 'string' && momentOf(ends) <= momentOf(starts);
+  return typeof starts === 'string' && typeof ends === 'string' && parseTime(ends) <= parseTime(starts);
 }
 
 function repeated(categories: readonly CategorySpec[]): string | null {

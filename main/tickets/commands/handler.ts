@@ -6,7 +6,7 @@ import type { Clerks } from '../clerks';
 import type { Programme } from '../programme';
 import type { Requests } from '../requests';
 import type { Reserves } from '../reserves';
-import type { UndoneSales } from '../reversals';
+import type { Reversals } from '../reversals';
 import type { Sales } from '../sales';
 import type { Shifts } from '../shifts';
 
@@ -17,7 +17,7 @@ export interface State {
   /** The log's time, in ms since 1970. It never goes back. */
   readonly now: number;
   readonly sales: Sales;
-  readonly undone: UndoneSales;
+  readonly undone: Reversals;
   readonly admissions: Admissions;
   readonly programme: Programme;
   readonly clerks: Clerks;
@@ -29,9 +29,9 @@ export interface State {
 }
 
 /** What a command in the log means. */
-export interface Meaning<C> {
+export interface CommandHandler<C> {
   /** What it asks for, without who asked, where and when. A request with the same id and other contents is refused. */
-  contents(command: C): readonly unknown[];
+  fingerprint(command: C): readonly unknown[];
   /** Changes the state, or refuses and changes nothing. @param index place of the command in its slot, from 1 */
   apply(state: State, command: C, slot: Slot, index: number): CommandResult;
 }

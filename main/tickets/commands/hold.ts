@@ -1,16 +1,16 @@
 import type { HoldCommand } from '../../../shared/commands/hold';
-import { momentOf } from '../../../shared/domain/eventTimes';
-import { say } from '../../../shared/i18n/messages';
+import { parseTime } from '../../../shared/domain/eventTimes';
+import { messageFields } from '../../../shared/i18n/messages';
 import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 import { recall, tooFew } from './recall';
 
 /** Holds that an event can have at a time. */
 const MAX_HOLDS = 200;
 
-export const hold: Meaning<HoldCommand> = {
+export const hold: CommandHandler<HoldCommand> = {
   // A repeat may read `18:30` as another day.
-  contents: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
+  fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
 
   apply(state, command, slot, index) {
     const { programme, now } = state;
@@ -38,10 +38,10 @@ export const hold: Meaning<HoldCommand> = {
     const demand = { pool, n, available: pool.available };
     const refusal = notOnSale('hold', pool) ?? tooFew(state, command, demand);
     if (refusal !== null) return refusal;
-    if (now >= momentOf(until)) return refused('hold', 'too_late', say('hold_past'));
-    if (momentOf(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
-      return refused('hold', 'too_late', say('hold_after_sales', pool.spec.name));
-    if (pool.holds.all.length >= MAX_HOLDS) return refused('hold', 'not_allowed', say('holds_full', pool.spec.name, MAX_HOLDS));
+    if (now >= parseTime(until)) return refused('hold', 'too_late', messageFields('hold_past'));
+    if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
+      return refused('hold', 'too_late', messageFields('hold_after_sales', pool.spec.name));
+    if (pool.holds.all.length >= MAX_HOLDS) return refused('hold', 'not_allowed', messageFields('holds_full', pool.spec.name, MAX_HOLDS));
     const recalled = recall(state, command, [demand]);
     if (recalled !== null) return recalled;
     const id = `${slot}.${index}`;

@@ -6,7 +6,7 @@ import { change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { event } from './event';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 import { hold } from './hold';
 import { lend } from './lend';
 import { payment } from './payment';
@@ -16,7 +16,7 @@ import { voidSale } from './void';
 import { writeOff } from './writeOff';
 
 /** What takes more than a few lines has a file of its own. */
-const MEANINGS: { readonly [Op in Command['op']]: Meaning<Extract<Command, { op: Op }>> } = {
+const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
   admit,
   buy,
   cancel,
@@ -30,11 +30,11 @@ const MEANINGS: { readonly [Op in Command['op']]: Meaning<Extract<Command, { op:
   payment,
   print,
   settle,
-  shift: { contents: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
   void: voidSale,
   'write-off': writeOff,
 };
 
-export function meaningOf({ op }: Command): Meaning<Command> {
+export function findHandler({ op }: Command): CommandHandler<Command> {
   return MEANINGS[op];
 }

@@ -1,10 +1,10 @@
 import type { LendCommand } from '../../../shared/commands/lend';
 import { numbersOfReserve } from '../reserves';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 
 /** Only a member gets a reserve, and one at a time. */
-export const lend: Meaning<LendCommand> = {
-  contents: ({ incarnation, after }) => [incarnation, after],
+export const lend: CommandHandler<LendCommand> = {
+  fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {
     const { reserves, now } = state;
     const { kiosk, incarnation, certificate } = command;

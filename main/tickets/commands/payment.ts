@@ -1,15 +1,15 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
-import { takingsOf } from '../../../shared/domain/takings';
-import { say } from '../../../shared/i18n/messages';
+import { computeTakings } from '../../../shared/domain/takings';
+import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
-import { saleId, ticketsOf, totalOf } from '../sales';
+import { countTickets, saleId, totalPrice } from '../sales';
 import { notOpen } from '../shifts';
 import { pay } from './buy';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 
 /** The report of a closed shift never changes, and a refund gives back what was paid. So it is corrected before both. */
-export const payment: Meaning<PaymentCommand> = {
-  contents: ({ sale, payment: how }) => [sale, how],
+export const payment: CommandHandler<PaymentCommand> = {
+  fingerprint: ({ sale, payment: how }) => [sale, how],
 
   apply({ sales, shifts, locality }, command, slot) {
     const sale = sales.find(command.sale);
@@ -19,17 +19,17 @@ export const payment: Meaning<PaymentCommand> = {
     const { shift } = sale;
     if (shift !== null && !shifts.isOpen(shift)) return notOpen('payment', shift, shifts.view(shift));
     const { currency } = locality!;
-    const total = totalOf(sale);
+    const total = totalPrice(sale);
     const paid = pay('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
     const trades = [sale.payment, paid].map((one) => ({
       kind: one.kind,
-      tickets: ticketsOf(sale),
-      takings: takingsOf(one, total, currency),
+      tickets: countTickets(sale),
+      takings: computeTakings(one, total, currency),
     }));
     const [before, after] = [trades[0]!, trades[1]!];
     if (shift !== null && !shifts.holds(shift, before.takings.cash - after.takings.cash))
-      return refused('payment', 'not_allowed', say('drawer_short'));
+      return refused('payment', 'not_allowed', messageFields('drawer_short'));
     if (shift !== null) {
       shifts.uncount(shift, before);
       shifts.count(shift, 'sold', after);

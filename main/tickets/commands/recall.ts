@@ -1,5 +1,5 @@
 import type { Reserve } from '../../../shared/domain/reserves';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { type Refused, refused } from '../refusals';
@@ -26,8 +26,12 @@ export function tooFew(state: State, { op, without = [] }: Recalling, { pool, n,
   if (n <= remaining) return null;
   const kiosks = [...new Set(away.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   if (remaining === 0)
-    return { ...refused(op, 'sold_out', held === 0 ? say('sold_out', name) : say('sold_out_but_lent', name, kiosks, held)), remaining };
-  const words = held === 0 ? say('not_enough', name, remaining, n) : say('not_enough_but_lent', name, remaining, kiosks, held);
+    return {
+      ...refused(op, 'sold_out', held === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, held)),
+      remaining,
+    };
+  const words =
+    held === 0 ? messageFields('not_enough', name, remaining, n) : messageFields('not_enough_but_lent', name, remaining, kiosks, held);
   return { ...refused(op, 'not_enough', words), remaining };
 }
 
@@ -40,7 +44,7 @@ export function recall(state: State, { op }: Recalling, demands: readonly Demand
 }
 
 export function lent(op: Recalling['op'], reserves: readonly Reserve[]): Refused {
-  return { ...refused(op, 'lent', say('lent')), reserves: reserves.map(({ id }) => id) };
+  return { ...refused(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
 }
 
 function holding({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {

@@ -2,23 +2,23 @@ import type { Slot } from '../../../shared/ballot';
 import type { ImportCommand } from '../../../shared/commands/import';
 import type { Report, SettleCommand } from '../../../shared/commands/settle';
 import { askedItems, type Note, type ReserveSale } from '../../../shared/domain/reserves';
-import { takingsOf } from '../../../shared/domain/takings';
+import { computeTakings } from '../../../shared/domain/takings';
 import type { Pool } from '../pool';
 import { asPrinted, reserveOfSale } from '../reserves';
 import { SaleMatcher } from '../saleScan';
-import { type Sale, saleId, sameItems, soldItems, ticketsOf, totalOf } from '../sales';
-import { placeOf } from '../ticketIndex';
+import { countTickets, type Sale, saleId, sameItems, soldItems, totalPrice } from '../sales';
+import { findTicketIndex } from '../ticketIndex';
 import { unreportedKey, wasAdmittedUnreported } from './admit';
 import { cancel } from './cancel';
-import type { Meaning, State } from './handler';
+import type { CommandHandler, State } from './handler';
 import { isUsed } from './takeBack';
 
 /** Notes that somebody has to act on. */
 const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
 /** The tickets are in customers' hands, so no sale is refused. A repeat changes nothing. */
-export const settle: Meaning<SettleCommand> = {
-  contents: ({ reserve }) => [reserve],
+export const settle: CommandHandler<SettleCommand> = {
+  fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
     const reports = command.sales.map((sale) => enter(state, sale, slot, index));
     const reserve = state.reserves.heldBy(command.incarnation);
@@ -36,8 +36,8 @@ export const settle: Meaning<SettleCommand> = {
   },
 };
 
-export const importSale: Meaning<ImportCommand> = {
-  contents: ({ sale }) => [sale.sale, sale.secret],
+export const importSale: CommandHandler<ImportCommand> = {
+  fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
     // The ledger may be a copy from before the tickets were printed.
     return { ok: true, op: 'import', ...enter(state, asPrinted(sale), slot, index), slot };
@@ -58,7 +58,7 @@ function enter(state: State, made: ReserveSale, slot: Slot, index: number): Repo
   // Gates have admitted these tickets by their numbers. A number that was written off may be on another kiosk's ticket by now.
   const reserve = reserves.get(reserveOfSale(made.sale));
   const keys = made.items.flatMap(({ event, tickets }) =>
-    tickets.map((number) => ((reserves.holderOf(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
+    tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
   );
   const name = sales.nameFor(made);
   const { requestId, notes } = claimRequest(state, made, name, slot, index);
@@ -76,12 +76,12 @@ function enter(state: State, made: ReserveSale, slot: Slot, index: number): Repo
   const drawer = made.shift === null ? null : shifts.view(made.shift);
   const shift = drawer?.kiosk === made.kiosk && drawer.clerk === made.clerk ? made.shift : null;
   const sale = sales.addReported({ ...made, name, requestId, slot, index, shift, items }, made.marks);
-  const total = totalOf(sale);
+  const total = totalPrice(sale);
 
   for (const [place, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, place });
   if (shift !== null) {
-    const takings = takingsOf(sale.payment, total, state.locality!.currency);
-    shifts.countReported(shift, { kind: sale.payment.kind, tickets: ticketsOf(sale), takings });
+    const takings = computeTakings(sale.payment, total, state.locality!.currency);
+    shifts.countReported(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
   }
   notes.push(...changesSince(state, sale));
   for (const note of notes) if (ALARMS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
@@ -113,7 +113,7 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: programme.pools.indexOf(pool), ticket: number });
   const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
-    const place = placeOf(sale, pool.spec.id, number);
+    const place = findTicketIndex(sale, pool.spec.id, number);
     return !sale.returned[place] || isUsed(state, sale, place);
   });
   if (other === undefined) pool.heldBack -= 1;

@@ -1,8 +1,8 @@
 import type { Slot } from '../../../shared/ballot';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { VoidCommand } from '../../../shared/commands/void';
-import { takingsOf } from '../../../shared/domain/takings';
-import { partOf, type Sale, ticketsOf, totalOf } from '../sales';
+import { computeTakings } from '../../../shared/domain/takings';
+import { countTickets, type Sale, selectTickets, totalPrice } from '../sales';
 import type { State } from './handler';
 
 /** Whether somebody was admitted with the ticket at this index in the sale. */
@@ -15,7 +15,7 @@ export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly 
   const { sales, shifts, undone } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
   const free = places.filter((place) => !isUsed(state, sale, place));
-  for (const { pool, tickets, categoryIndex } of partOf(sale, free).items) pool.giveBack(tickets, categoryIndex);
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, free).items) pool.giveBack(tickets, categoryIndex);
   sales.giveBack(sale, places, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
@@ -26,6 +26,6 @@ export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly 
 /** Takes a cancelled sale out of its shift. */
 export function uncount({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
   const { kind } = sale.payment;
-  const takings = takingsOf(sale.payment, totalOf(sale), locality!.currency);
-  if (sale.shift !== null) shifts.uncount(sale.shift, { kind, tickets: ticketsOf(sale), takings });
+  const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+  if (sale.shift !== null) shifts.uncount(sale.shift, { kind, tickets: countTickets(sale), takings });
 }

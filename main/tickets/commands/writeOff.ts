@@ -1,18 +1,18 @@
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
-import { say } from '../../../shared/i18n/messages';
+import { messageFields } from '../../../shared/i18n/messages';
 import { refused } from '../refusals';
 import { numbersOfReserve } from '../reserves';
 import { wasAdmittedUnreported } from './admit';
-import type { Meaning } from './handler';
+import type { CommandHandler } from './handler';
 
 /** A reserve sells its lowest number first, so all numbers above the last sold one are unsold. A second write-off may free more. */
-export const writeOff: Meaning<WriteOffCommand> = {
-  contents: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
+export const writeOff: CommandHandler<WriteOffCommand> = {
+  fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
   apply(state, { reserve: id, soldUpTo }, slot) {
     const reserve = state.reserves.get(id);
     const isStolen = soldUpTo === 'stolen';
     if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
-      return refused('write-off', 'not_allowed', say('unknown_reserve', id));
+      return refused('write-off', 'not_allowed', messageFields('unknown_reserve', id));
     const lastSold = new Map<string, number>();
     for (const { event, first, tickets } of reserve.items) {
       if (isStolen || tickets.length === 0) continue;
@@ -20,7 +20,7 @@ export const writeOff: Meaning<WriteOffCommand> = {
       const upTo = given.length === 1 ? given[0]!.upTo : undefined;
       // A number below the reserve is probably a count of tickets.
       if (upTo === undefined || (upTo > 0 && upTo < first))
-        return refused('write-off', 'not_allowed', say('write_off_asks', event, first, tickets.at(-1)!));
+        return refused('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
       // The gates may know better than the operator.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }

@@ -32,9 +32,9 @@ export class Office {
     return result;
   }
 
-  give(contents: object) {
+  give(fingerprint: object) {
     return this.apply(
-      batch(commandSchema.parse({ requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...contents })),
+      batch(commandSchema.parse({ requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0, ...fingerprint })),
     );
   }
 
@@ -50,7 +50,7 @@ export class Office {
     return this.ledger.planSale({ ...buy(id, items), secret: 7, ...more }, this.reserve, 5_000);
   }
 
-  sellAlone(id: string, items: string, more: Partial<BuyCommand> = {}): ReserveSale {
+  sellOffline(id: string, items: string, more: Partial<BuyCommand> = {}): ReserveSale {
     const sale = this.plan(id, items, more);
     if ('ok' in sale) throw new Error(sale.message);
     this.ledger.add({ t: 'sale', sale });

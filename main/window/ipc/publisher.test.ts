@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { said } from '../../../shared/i18n/messages';
+import { localized } from '../../../shared/i18n/messages';
 import { Publisher } from './publisher';
 
 it('sends nothing that the page may not ask for', async () => {
   const send = vi.fn();
-  await new Publisher(async () => ({ ok: false, error: said('locked') }), send).publish('printQueue');
+  await new Publisher(async () => ({ ok: false, error: localized('locked') }), send).publish('printQueue');
   expect(send).not.toHaveBeenCalled();
 });
 

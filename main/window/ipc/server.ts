@@ -16,8 +16,8 @@ export class IpcServer {
     ipcMain.handle(CALL_CHANNEL, async ({ senderFrame }, name: unknown, argument: unknown): Promise<IpcReply> => {
       if (this.isOwnFrame(senderFrame)) return this.call(name, argument);
       // The texts belong to the kiosk's code, which is not loaded yet when the window opens.
-      const { said } = await import('../../../shared/i18n/messages');
-      return { ok: false, error: said('foreign_page') };
+      const { localized } = await import('../../../shared/i18n/messages');
+      return { ok: false, error: localized('foreign_page') };
     });
   }
 

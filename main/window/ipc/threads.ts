@@ -7,7 +7,7 @@ import type { KioskArguments } from '../../kiosk/arguments';
 import type { DocumentPrinter, Spooler } from '../../printing';
 import type { Desktop } from '../../requests/routes';
 import type { Installation } from '../../site/installation';
-import type { Loaded } from '../../site/load';
+import type { Result } from '../../site/load';
 
 /**
  * The main process has two threads. The kiosk runs in a worker thread, where no window or dialog can delay its heartbeats and votes.
@@ -24,7 +24,7 @@ export interface StartOptions {
 /** The functions of the kiosk's thread (`worker.ts`). */
 export interface KioskThread {
   /** Starts the kiosk. After a failure it may be called again. */
-  start(options: StartOptions): Promise<Loaded<RunningKiosk['ready']>>;
+  start(options: StartOptions): Promise<Result<RunningKiosk['ready']>>;
   /** Responds to a call of the page. */
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;

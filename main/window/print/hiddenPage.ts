@@ -1,5 +1,5 @@
 import type { WebContents } from 'electron';
-import { told } from '../../../shared/i18n/messages';
+import { appError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
 import { BrowserWindow } from '../electron';
 import { killPage } from '../pageWatchdog';
@@ -37,7 +37,7 @@ export class HiddenPage {
     let onCrash = () => {};
     const result = new Promise<T>((resolve, reject) => {
       // Chromium must finish reporting the crash before the page is destroyed.
-      onCrash = () => setImmediate(reject, told('print_page_crashed'));
+      onCrash = () => setImmediate(reject, appError('print_page_crashed'));
       contents.once('render-process-gone', onCrash);
       work(contents).then(resolve, (error) => setImmediate(reject, error));
     });

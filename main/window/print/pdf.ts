@@ -1,5 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
-import { told } from '../../../shared/i18n/messages';
+import { appError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
 import { log } from '../../kiosk/failStop';
 import type { DocumentPrinter } from '../../printing';
@@ -53,7 +53,7 @@ export async function printWindowToPdf(window: BrowserWindow): Promise<Uint8Arra
 
 function throwPdfFailed(error: Error): never {
   log(`a PDF could not be made: ${error.message}`);
-  throw told('pdf_failed');
+  throw appError('pdf_failed');
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { PrintLanguage } from '../../../shared/api/printing';
 import type { RunningKiosk } from '../../kiosk';
-import { CupsSpooler, type DocumentPrinter, type PageParts, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../../printing';
+import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../../printing';
 import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
@@ -9,8 +9,8 @@ const FIRST_LOOK_MS = 1_000;
 /** The page gets this time to draw a change first, because the queue's first round loads the code for printers. */
 const DRAWN_MS = 100;
 
-export interface PrintingParts {
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'codeOf'>;
+export interface PrintingDeps {
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket'>;
   /** For "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
@@ -21,11 +21,11 @@ export interface PrintingParts {
 }
 
 /** What all printed pages of this kiosk have in common. */
-export function pageParts({ kiosk, language }: Pick<PrintingParts, 'kiosk' | 'language'>): PageParts {
+export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
   const { id } = kiosk.service.view().site;
   return {
     site: { ...kiosk.site, id },
-    codeOf: (ticket) => kiosk.codeOf(ticket),
+    encodeTicket: (ticket) => kiosk.encodeTicket(ticket),
     language: language(),
   };
 }
@@ -46,21 +46,21 @@ export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): S
 }
 
 /** The kiosk's print queue. It uses this window's renderer, and the log for claims. */
-export function setupPrinting(parts: PrintingParts): PrintQueue {
-  const { service } = parts.kiosk;
-  const { spooler, document } = parts.system;
+export function setupPrinting(deps: PrintingDeps): PrintQueue {
+  const { service } = deps.kiosk;
+  const { spooler, document } = deps.system;
   const queue = new PrintQueue({
     kiosk: service.view().kiosk.id,
-    saved: parts.savedQueue,
-    ticketFolder: parts.ticketFolder,
+    saved: deps.savedQueue,
+    ticketFolder: deps.ticketFolder,
     spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
-    isAlone: () => service.view().reserve?.alone === true,
+    isOffline: () => service.view().reserve?.alone === true,
     // In the name of whoever stands at the window: that is who hands the paper out.
-    execute: (request) => service.handle({ ...request, clerk: service.view().desk.clerk?.id }, { kind: 'operator' }),
-    render: (job, sale) => renderJob(job, sale, pageParts(parts), job.printer === null ? parts.pdf : document),
-    log: parts.log,
+    execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
+    render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
+    log: deps.log,
     firstLookMs: FIRST_LOOK_MS,
   });
   // Jobs wait for a majority or for the outcome of a sale. Either changes the view.

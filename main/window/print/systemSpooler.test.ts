@@ -5,13 +5,13 @@ import { pagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 
 /** What Electron does with a print: call back with this, throw, or never answer. */
-type Answer = readonly [boolean, string] | Error | 'hangs';
+type Response = readonly [boolean, string] | Error | 'hangs';
 
 /** A fake for Electron's page on a system without CUPS. It remembers all calls. */
 class FakePage implements PrintingPage {
   readonly loaded: string[] = [];
   readonly printed: WebContentsPrintOptions[] = [];
-  answer: Answer = [true, ''];
+  answer: Response = [true, ''];
   /** Null: the page never loads. */
   loads: Error | null | 'at once' = 'at once';
   printers: unknown[] | Error | 'hangs' = [];
@@ -70,9 +70,9 @@ const html = pagesHtml(['<svg>one</svg>', '<svg>two</svg>'], { widthMm: 80, heig
 const job = { name: 'qk-1-a', printer: 'Thermal_80', paper: 'ticket', document: new TextEncoder().encode(html) } as const;
 
 async function submitted(given: Parameters<SystemSpooler['submit']>[0] = job) {
-  const answer = spooler.submit(given);
+  const response = spooler.submit(given);
   await vi.runAllTimersAsync();
-  return answer;
+  return response;
 }
 
 describe('printers of a system without CUPS', () => {
@@ -112,11 +112,11 @@ describe('printers of a system without CUPS', () => {
 
   it("run into the timeout if they never answer, and the page's state is unknown", async () => {
     page.answer = 'hangs';
-    const answer = spooler.submit(job);
+    const response = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(59_999);
-    expect(await Promise.race([answer, 'waits'])).toBe('waits');
+    expect(await Promise.race([response, 'waits'])).toBe('waits');
     await vi.advanceTimersByTimeAsync(1);
-    expect(await answer).toEqual({ kind: 'unclear' });
+    expect(await response).toEqual({ kind: 'unclear' });
     // If the page never loaded, nothing was sent.
     page.loads = null;
     expect(await submitted()).toMatchObject({ kind: 'refused' });
@@ -124,10 +124,10 @@ describe('printers of a system without CUPS', () => {
 
   it('may have printed if the page crashes during the print, so that the next print is a copy', async () => {
     page.answer = 'hangs';
-    const answer = spooler.submit(job);
+    const response = spooler.submit(job);
     await vi.advanceTimersByTimeAsync(1);
     page.crash();
-    expect(await answer).toEqual({ kind: 'unclear' });
+    expect(await response).toEqual({ kind: 'unclear' });
     expect(page.printed).toHaveLength(1);
   });
 

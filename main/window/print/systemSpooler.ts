@@ -1,6 +1,6 @@
 import type { PrinterInfo, WebContents, WebContentsPrintOptions } from 'electron';
 import type { Paper, PrinterView } from '../../../shared/api/printing';
-import { said, Told } from '../../../shared/i18n/messages';
+import { AppError, localized } from '../../../shared/i18n/messages';
 import { TimeoutError } from '../../../shared/timeout';
 import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, Submitted } from '../../printing';
@@ -77,7 +77,7 @@ export class SystemSpooler implements Spooler {
       if (given) return { kind: 'unclear' };
       return {
         kind: 'refused',
-        detail: error instanceof TimeoutError || error instanceof Told ? said('page_not_ready', name) : error.message,
+        detail: error instanceof TimeoutError || error instanceof AppError ? localized('page_not_ready', name) : error.message,
       };
     });
   }
@@ -97,7 +97,7 @@ export class SystemSpooler implements Spooler {
         this.defaultAskedAt = this.now();
         this.defaultPrinter = await this.askDefault();
       }
-      const printers = found.map((printer) => viewOf(printer, this.defaultPrinter));
+      const printers = found.map((printer) => toPrinterView(printer, this.defaultPrinter));
       this.known = { at: this.now(), printers };
       return printers;
     } catch {
@@ -118,7 +118,7 @@ function optionsFor(printer: string, paper: Paper): WebContentsPrintOptions {
   };
 }
 
-function viewOf({ name, displayName }: PrinterInfo, defaultPrinter: string | null): PrinterView {
+function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: string | null): PrinterView {
   return { name, label: displayName || name, isDefault: name === defaultPrinter, state: 'untold', detail: null };
 }
 

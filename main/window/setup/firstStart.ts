@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
 import type { SiteFile } from '../../../shared/domain/site';
-import { Told, told } from '../../../shared/i18n/messages';
+import { AppError, appError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
 import { createRouter, route } from '../../requests/router';
 import { homeFolder } from '../../site/folders';
@@ -88,13 +88,13 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
     open: route('anyone', z.strictObject({ text: fileText, code: z.string().max(200) }), async ({ text, code }): Promise<OpenedFile> => {
       opened = null;
       const provisioning = await openOwn(text, code, site);
-      if (!provisioning.ok) throw new Told(provisioning.said);
+      if (!provisioning.ok) throw new AppError(provisioning.said);
       const { site: own, kiosk } = provisioning.value;
       opened = provisioning.value;
       return { site: own.site, place: own.place, kiosk, name: own.kiosks.find(({ id }) => id === kiosk)?.name ?? '' };
     }),
     testPrint: route('anyone', z.string().min(1).max(200), async (printer) => {
-      if (opened === null) throw told('file_first');
+      if (opened === null) throw appError('file_first');
       const page = await document([testPage(opened.kiosk, opened.site.site)], TEST_PAGE);
       const submitted = await spooler.submit({
         name: `quorum-kiosk-test-${process.pid}-${Date.now()}`,
@@ -102,12 +102,12 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
         paper: 'ticket',
         document: page,
       });
-      if (submitted.kind !== 'taken') throw told('page_not_taken', printer, submitted.kind === 'refused' ? submitted.detail : '');
+      if (submitted.kind !== 'taken') throw appError('page_not_taken', printer, submitted.kind === 'refused' ? submitted.detail : '');
     }),
     finish: route('anyone', installChoicesSchema, async ({ printer, ...choices }) => {
-      if (opened === null) throw told('file_first');
+      if (opened === null) throw appError('file_first');
       const installed = await install(opened, choices);
-      if (!installed.ok) throw new Told(installed.said);
+      if (!installed.ok) throw new AppError(installed.said);
       done({ installation: installed.value, printer });
       // Send the answer first.
       setImmediate(() => window.destroy());

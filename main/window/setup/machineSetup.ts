@@ -7,14 +7,14 @@ import {
   findUnattended,
   type Installation,
   installUnattended,
-  kioskOf,
+  locateKiosk,
   readInstallation,
   writeInstallation,
 } from '../../site/installation';
-import { type Loaded, loadSite } from '../../site/load';
+import { loadSite, type Result } from '../../site/load';
 import { app } from '../electron';
 import { tellFailure } from '../failure';
-import { type KnownKiosk, titleOf } from '../firstKiosk';
+import { type KnownKiosk, windowTitle } from '../firstKiosk';
 import { openWindow, refuse } from '../firstWindow';
 import { setStartAtLogin } from './startAtLogin';
 import { isSupervised } from './supervisor';
@@ -33,7 +33,7 @@ export async function findInstalledKiosk(
   await setStartAtLogin(installation.startAtLogin).catch((error: Error) =>
     log(`the start at login could not be changed: ${error.message}`),
   );
-  return { args: { ...unnamed, ...kioskOf(installation), metrics: installation.metrics }, installation };
+  return { args: { ...unnamed, ...locateKiosk(installation), metrics: installation.metrics }, installation };
 }
 
 /** Finds the installation, or makes it from a file or with the assistant. Null if there is none; then the process ends. */
@@ -41,7 +41,7 @@ async function setUpMachine(words: readonly string[], dataPath: string | null): 
   const found = await findInstallation(words);
   if (found.ok) return found.value ?? askForInstallation(dataPath);
   // Whoever typed the command reads stderr.
-  if (words.some(isProvisioning)) refuse(found.sentence);
+  if (words.some(isProvisioning)) refuse(found.message);
   else await waitForSetUp(words, found);
   return null;
 }
@@ -66,7 +66,7 @@ function isProvisioning(word: string): boolean {
 }
 
 /** Shows what is wrong with the files of the installation, and starts over later. */
-async function waitForSetUp(words: readonly string[], wrong: Loaded<Installation | null>): Promise<void> {
+async function waitForSetUp(words: readonly string[], wrong: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
   const first = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (first === null) return;
@@ -79,7 +79,7 @@ async function waitForSetUp(words: readonly string[], wrong: Loaded<Installation
 }
 
 /** The installation, made now or earlier from a file; null if somebody has to be asked. */
-async function findInstallation(words: readonly string[]): Promise<Loaded<Installation | null>> {
+async function findInstallation(words: readonly string[]): Promise<Result<Installation | null>> {
   const before = await readInstallation();
   if (!before.ok) return before;
   // The operator's standing file only sets up a new machine. The command line always counts.
@@ -94,11 +94,11 @@ async function findInstallation(words: readonly string[]): Promise<Loaded<Instal
 export async function knownWithCare(
   { kiosk: id, sitePath, dataPath }: KioskArguments,
   installed: Installation | null,
-): Promise<Loaded<KnownKiosk>> {
+): Promise<Result<KnownKiosk>> {
   const loaded = await loadSite(sitePath);
   if (!loaded.ok && installed === null) return loaded;
   const site = loaded.ok ? loaded.value.site : installed!.site;
   const name = loaded.ok ? loaded.value.kiosks.find((other) => other.id === id)?.name : undefined;
   const locked = installed?.kioskMode === true;
-  return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: titleOf(id, name ?? '', site), locked } };
+  return { ok: true, value: { folder: dataPath ?? dataFolder(site, id), title: windowTitle(id, name ?? '', site), locked } };
 }

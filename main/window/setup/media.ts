@@ -2,7 +2,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { type FoundFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
-import { Told } from '../../../shared/i18n/messages';
+import { AppError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
 import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../../site/provisioning';
 
@@ -35,7 +35,7 @@ export async function findProvisioningFiles(folders: readonly string[] = mediaFo
 /** The kiosk that a provisioning file is for. @throws Told if it is not such a file */
 export function foundFile(text: string): FoundFile {
   const header = readProvisioningHeader(text);
-  if (!header.ok) throw new Told(header.said);
+  if (!header.ok) throw new AppError(header.said);
   const { site, kiosk, name } = header.value;
   return { site, kiosk, name, text };
 }

@@ -68,20 +68,23 @@ export function reset(): void {
 
 type Served = (
   request: { readonly method: string; readonly url: string },
-  callback: (answer: Readonly<Record<string, unknown>>) => void,
+  callback: (response: Readonly<Record<string, unknown>>) => void,
 ) => void;
 /** The handlers of the session, by the name of the method that set them. Set once per process. */
 export const told: Record<string, unknown> = {};
 const session = new Proxy(
   { protocol: { registerFileProtocol: (scheme: string, serve: Served) => Object.assign(told, { [scheme]: serve }) } },
-  { get: (target, name: string) => (name === 'protocol' ? target.protocol : (answer: unknown) => Object.assign(told, { [name]: answer })) },
+  {
+    get: (target, name: string) =>
+      name === 'protocol' ? target.protocol : (response: unknown) => Object.assign(told, { [name]: response }),
+  },
 );
 
 /** The answer to a page's request for a file of the app. */
 export function served(method: string, url: string): Readonly<Record<string, unknown>> {
   let given: Readonly<Record<string, unknown>> = {};
-  (told.app as Served)({ method, url }, (answer) => {
-    given = answer;
+  (told.app as Served)({ method, url }, (response) => {
+    given = response;
   });
   return given;
 }
