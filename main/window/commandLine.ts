@@ -4,5 +4,5 @@
  */
 export function switchValue(name: string): string {
   const start = `--${name}=`;
-  return process.argv.findLast((word) => word.startsWith(start))?.slice(start.length) ?? '';
+  return process.argv.findLast((argument) => argument.startsWith(start))?.slice(start.length) ?? '';
 }

@@ -2,16 +2,16 @@ import path from 'node:path';
 import type { BrowserWindow } from 'electron';
 import { endLog, log } from '../kiosk/failStop';
 import { app, Menu } from './electron';
-import type { KnownKiosk } from './firstKiosk';
+import type { WindowSpec } from './windowSpec';
 import { IpcServer } from './ipc/server';
 import { lockToCounter } from './kioskMode';
 import { claimProfile } from './profile';
 import { setupSession } from './protocol';
-import { handOver, isSupervised } from './setup/supervisor';
+import { handOverToSystemd, isSupervised } from './setup/supervisor';
 import { createWindow } from './window';
 
 /** The kiosk's window, opened before the kiosk runs. */
-export interface FirstWindow {
+export interface KioskWindow {
   readonly window: BrowserWindow;
   /** The kiosk's data folder. */
   readonly folder: string;
@@ -26,22 +26,22 @@ export interface FirstWindow {
 }
 
 /** Ends with a message on stderr. A dialog would wait for somebody at the screen and ignore signals meanwhile. */
-export function refuse(message: string): void {
+export function exitWithError(message: string): void {
   process.stderr.write(`${message}\n`);
   endLog();
   app.exit(1);
 }
 
 /** Opens a kiosk's window. Null if it is already open or systemd takes over; then this process ends. */
-export async function openWindow({ folder, title, locked }: KnownKiosk): Promise<FirstWindow | null> {
+export async function openWindow({ folder, title, locked }: WindowSpec): Promise<KioskWindow | null> {
   // Each kiosk has its own profile and lock.
   if (!claimProfile(path.join(folder, 'window'))) {
-    refuse(`${title} is already open with the data folder ${folder}`);
+    exitWithError(`${title} is already open with the data folder ${folder}`);
     return null;
   }
   if (locked && !isSupervised()) {
     app.releaseSingleInstanceLock();
-    const why = await handOver();
+    const why = await handOverToSystemd();
     if (why === null) {
       app.exit(0);
       return null;
@@ -54,7 +54,7 @@ export async function openWindow({ folder, title, locked }: KnownKiosk): Promise
   await app.whenReady();
   setupSession();
   const window = createWindow(title, () => first.mayClose, locked, log);
-  const first: FirstWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  const first: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => first.stop());
   // Starting the kiosk again shows this window.
   app.on('second-instance', () => {

@@ -5,8 +5,8 @@ import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { built } from './built';
 import { app } from './electron';
-import { findKnown, toolWords } from './firstKiosk';
-import { openWindow, refuse } from './firstWindow';
+import { peekWindowSpec, toolWords } from './windowSpec';
+import { openWindow, exitWithError } from './firstWindow';
 import { registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
 
@@ -23,28 +23,28 @@ const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-fil
 /** The arguments after the app's own path. Only an unpacked app has its path on the command line. */
 function ownArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
-  const at = process.argv.findIndex((word, index) => index > 0 && path.resolve(word) === app.getAppPath());
+  const at = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());
   return process.argv.slice(at + 1);
 }
 
 async function start(): Promise<void> {
   const unsafe = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
   if (app.isPackaged && unsafe !== undefined)
-    return refuse(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
-  const words = ownArguments();
+    return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
+  const argv = ownArguments();
   const worker = new Worker(built('main', 'worker.js'), { workerData: { isInstalled: isInstalled() } });
-  const known = findKnown(words, isInstalled());
+  const known = peekWindowSpec(argv, isInstalled());
   const opened = known === null ? null : await openWindow(known);
   if (known !== null && opened === null) return;
   const { runKiosk } = await import('./kiosk');
-  await runKiosk(worker, words, opened);
+  await runKiosk(worker, argv, opened);
 }
 
 /** Runs one of the operator's programs in this process, without a window. */
-async function runProgram(words: readonly string[]): Promise<void> {
+async function runProgram(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(homeFolder(), 'tools'));
   const { runTool } = await import('./tools');
-  app.exit(await runTool(words));
+  app.exit(await runTool(argv));
 }
 
 const tool = toolWords(ownArguments());

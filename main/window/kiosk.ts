@@ -8,8 +8,8 @@ import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { switchValue } from './commandLine';
 import { app, openPath } from './electron';
-import { endFailure, tellFailure } from './failure';
-import { type FirstWindow, openWindow, refuse } from './firstWindow';
+import { clearStartFailure, showStartFailure } from './startFailure';
+import { type KioskWindow, openWindow, exitWithError } from './firstWindow';
 import { connectThreads, type KioskThread, type MainThread } from './ipc/threads';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
@@ -26,17 +26,17 @@ function windowMode(installed: Installation | null): WindowMode {
 }
 
 /** Starts the kiosk on the command line, or the installed one, in the worker thread. @param opened its window, if it is already open */
-export async function runKiosk(worker: Worker, words: readonly string[], opened: FirstWindow | null): Promise<void> {
-  const read = readKioskArguments(words);
-  if (!read.ok && (read.unnamed === null || !isInstalled())) return refuse(read.message);
+export async function runKiosk(worker: Worker, argv: readonly string[], opened: KioskWindow | null): Promise<void> {
+  const read = readKioskArguments(argv);
+  if (!read.ok && (read.unnamed === null || !isInstalled())) return exitWithError(read.message);
   const found = read.ok
     ? { args: read.value, installation: null }
-    : await (await import('./setup/machineSetup')).findInstalledKiosk(words, read.unnamed!);
+    : await (await import('./setup/machineSetup')).findInstalledKiosk(argv, read.unnamed!);
   if (found === null) return;
   let first = opened;
   if (first === null) {
-    const known = await (await import('./setup/machineSetup')).knownWithCare(found.args, found.installation);
-    if (!known.ok) return refuse(known.message);
+    const known = await (await import('./setup/machineSetup')).loadWindowSpec(found.args, found.installation);
+    if (!known.ok) return exitWithError(known.message);
     first = await openWindow(known.value);
   }
   if (first !== null) await startInWorker(worker, found.args, found.installation, first);
@@ -46,7 +46,7 @@ export async function runKiosk(worker: Worker, words: readonly string[], opened:
  * Starts a kiosk. An installed one shows why it can't and tries again until it starts, because nobody may be there. So does any kiosk
  * whose disk fails.
  */
-async function startInWorker(worker: Worker, args: KioskArguments, installed: Installation | null, first: FirstWindow): Promise<void> {
+async function startInWorker(worker: Worker, args: KioskArguments, installed: Installation | null, first: KioskWindow): Promise<void> {
   const { window, ipc } = first;
   const mode = windowMode(installed);
   let { rejoin } = args;
@@ -93,8 +93,8 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
   let started = await start();
   while (!started.ok) {
-    if (installed === null && started.said.code !== 'file_failed') return refuse(started.message);
-    await tellFailure(first, started.said);
+    if (installed === null && started.said.code !== 'file_failed') return exitWithError(started.message);
+    await showStartFailure(first, started.said);
     started = await start();
   }
 
@@ -109,12 +109,12 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   watchSleep(() => void kiosk.slept());
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
-  endFailure(first);
+  clearStartFailure(first);
   process.stdout.write(`ready ${JSON.stringify(started.value)}\n`);
 }
 
 /** Returns the functions with which the kiosk's thread prints and opens files. */
-function createDesktop({ window }: FirstWindow) {
+function createDesktop({ window }: KioskWindow) {
   const printPage = new HiddenPage();
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());
   return {

@@ -1,7 +1,7 @@
 import type { PrintLanguage } from '../../shared/api/printing';
 import { Menu, nativeTheme } from './electron';
 
-const WORDS = {
+const LABELS = {
   en: {
     stop: 'Exit this kiosk',
     edit: 'Edit',
@@ -32,7 +32,7 @@ const WORDS = {
 
 /** A small menu: clerks find everything on the screen. Made again when the language changes. */
 export function setupMenu(language: PrintLanguage, stop: () => void): void {
-  const words = WORDS[language];
+  const labels = LABELS[language];
   const theme = (label: string, source: 'system' | 'light' | 'dark') => ({
     label,
     type: 'radio' as const,
@@ -43,24 +43,24 @@ export function setupMenu(language: PrintLanguage, stop: () => void): void {
   });
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
-      { label: 'Kiosk', submenu: [{ label: words.stop, accelerator: 'CommandOrControl+Q', click: stop }] },
+      { label: 'Kiosk', submenu: [{ label: labels.stop, accelerator: 'CommandOrControl+Q', click: stop }] },
       {
-        label: words.edit,
+        label: labels.edit,
         submenu: [
-          { role: 'cut', label: words.cut },
-          { role: 'copy', label: words.copy },
-          { role: 'paste', label: words.paste },
-          { role: 'selectAll', label: words.selectAll },
+          { role: 'cut', label: labels.cut },
+          { role: 'copy', label: labels.copy },
+          { role: 'paste', label: labels.paste },
+          { role: 'selectAll', label: labels.selectAll },
         ],
       },
       {
-        label: words.view,
+        label: labels.view,
         submenu: [
-          theme(words.system, 'system'),
-          theme(words.light, 'light'),
-          theme(words.dark, 'dark'),
+          theme(labels.system, 'system'),
+          theme(labels.light, 'light'),
+          theme(labels.dark, 'dark'),
           { type: 'separator' },
-          { role: 'togglefullscreen', label: words.fullScreen },
+          { role: 'togglefullscreen', label: labels.fullScreen },
         ],
       },
     ]),

@@ -17,7 +17,7 @@ const WINDOW_PDF_MS = 15_000;
 
 /**
  * Prints to PDF in a hidden page, one job at a time. If the page crashes or hangs, it tries once more in a new page. That can't print a
- * ticket twice: only the PDF that is returned goes to a printer. The returned function throws Told if both attempts fail.
+ * ticket twice: only the PDF that is returned goes to a printer. The returned function throws AppError if both attempts fail.
  * @param page start it early if a print is likely
  */
 export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentPrinter {
@@ -40,7 +40,7 @@ export function createPdfPrinter(page: HiddenPage = new HiddenPage()): DocumentP
 
 /**
  * Makes an A4 PDF of what a window shows. The page's print style decides what is printed.
- * @throws Told if that fails or times out
+ * @throws AppError if that fails or times out
  */
 export async function printWindowToPdf(window: BrowserWindow): Promise<Uint8Array> {
   // The window's own colour would fill the margins.

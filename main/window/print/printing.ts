@@ -5,9 +5,9 @@ import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
 /** By this time a kiosk sells or says why it can't. */
-const FIRST_LOOK_MS = 1_000;
+const FIRST_POLL_MS = 1_000;
 /** The page gets this time to draw a change first, because the queue's first round loads the code for printers. */
-const DRAWN_MS = 100;
+const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
   readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket'>;
@@ -61,9 +61,9 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
     log: deps.log,
-    firstLookMs: FIRST_LOOK_MS,
+    firstLookMs: FIRST_POLL_MS,
   });
   // Jobs wait for a majority or for the outcome of a sale. Either changes the view.
-  service.subscribe(({ connection }) => connection !== 'starting' && setTimeout(() => queue.resume(), DRAWN_MS));
+  service.subscribe(({ connection }) => connection !== 'starting' && setTimeout(() => queue.resume(), RESUME_DELAY_MS));
   return queue;
 }

@@ -47,7 +47,7 @@ export class SystemSpooler implements Spooler {
     private readonly lister: PrintingPage,
     private readonly printer: PrintingPage,
     private readonly now: () => number = () => performance.now(),
-    private readonly askDefault: () => Promise<string | null> = defaultOfWindows,
+    private readonly askDefault: () => Promise<string | null> = findWindowsDefaultPrinter,
   ) {}
 
   async printers(): Promise<readonly PrinterView[] | null> {
@@ -123,7 +123,7 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
 }
 
 /** The default printer of Windows, which Electron no longer tells since version 36; null if there is none. */
-async function defaultOfWindows(): Promise<string | null> {
+async function findWindowsDefaultPrinter(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
   return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], PRINTERS_MS).then(
     (name) => name.trim() || null,

@@ -22,7 +22,7 @@ import { testPage } from '../print/testPage';
 import { claimProfile } from '../profile';
 import { setupSession } from '../protocol';
 import { PAGE_PREFERENCES } from '../security';
-import { findProvisioningFiles, foundFile, MEDIA_MS } from './media';
+import { findProvisioningFiles, parseFoundFile, MEDIA_MS } from './media';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 const TEST_PAGE = { widthMm: 80, heightMm: 127 };
@@ -76,14 +76,14 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
         printers: (await spooler.printers()) ?? [],
       }),
     ),
-    read: route('anyone', fileText, foundFile),
+    read: route('anyone', fileText, parseFoundFile),
     choose: route('anyone', z.void(), async () => {
       const filters = [{ name: 'Quorum Kiosk', extensions: [PROVISIONING_EXTENSION.slice(1)] }];
       const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'], filters });
       const [file] = filePaths;
       if (file === undefined) return null;
       const text = await withTimeout(readFile(file, 'utf8'), MEDIA_MS, `reading ${file}`);
-      return foundFile(text.slice(0, PROVISIONING_MAX_LENGTH + 1));
+      return parseFoundFile(text.slice(0, PROVISIONING_MAX_LENGTH + 1));
     }),
     open: route('anyone', z.strictObject({ text: fileText, code: z.string().max(200) }), async ({ text, code }): Promise<OpenedFile> => {
       opened = null;

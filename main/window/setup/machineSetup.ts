@@ -13,20 +13,20 @@ import {
 } from '../../site/installation';
 import { loadSite, type Result } from '../../site/load';
 import { app } from '../electron';
-import { tellFailure } from '../failure';
-import { type KnownKiosk, windowTitle } from '../firstKiosk';
-import { openWindow, refuse } from '../firstWindow';
+import { showStartFailure } from '../startFailure';
+import { type WindowSpec, windowTitle } from '../windowSpec';
+import { openWindow, exitWithError } from '../firstWindow';
 import { setStartAtLogin } from './startAtLogin';
 import { isSupervised } from './supervisor';
 
 /** Returns the kiosk of this machine, and sets the machine up if it is new. Null if there is none; then the process ends. */
 export async function findInstalledKiosk(
-  words: readonly string[],
+  argv: readonly string[],
   unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
-  let installation = await setUpMachine(words, unnamed.dataPath);
+  let installation = await setUpMachine(argv, unnamed.dataPath);
   if (installation === null) return null;
-  if (words.some((word) => /^--metrics\b/.test(word))) {
+  if (argv.some((argument) => /^--metrics\b/.test(argument))) {
     installation = { ...installation, metrics: unnamed.metrics };
     await writeInstallation(installation);
   }
@@ -37,12 +37,12 @@ export async function findInstalledKiosk(
 }
 
 /** Finds the installation, or makes it from a file or with the assistant. Null if there is none; then the process ends. */
-async function setUpMachine(words: readonly string[], dataPath: string | null): Promise<Installation | null> {
-  const found = await findInstallation(words);
+async function setUpMachine(argv: readonly string[], dataPath: string | null): Promise<Installation | null> {
+  const found = await findInstallation(argv);
   if (found.ok) return found.value ?? askForInstallation(dataPath);
   // Whoever typed the command reads stderr.
-  if (words.some(isProvisioning)) refuse(found.message);
-  else await waitForSetUp(words, found);
+  if (argv.some(isProvisioning)) exitWithError(found.message);
+  else await waitForSetUp(argv, found);
   return null;
 }
 
@@ -61,16 +61,16 @@ async function askForInstallation(dataPath: string | null): Promise<Installation
   return installation;
 }
 
-function isProvisioning(word: string): boolean {
-  return word.startsWith('--provision');
+function isProvisioning(argument: string): boolean {
+  return argument.startsWith('--provision');
 }
 
 /** Shows what is wrong with the files of the installation, and starts over later. */
-async function waitForSetUp(words: readonly string[], wrong: Result<Installation | null>): Promise<void> {
+async function waitForSetUp(argv: readonly string[], wrong: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
   const first = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (first === null) return;
-  for (let found = wrong; !found.ok; found = await findInstallation(words)) await tellFailure(first, found.said);
+  for (let found = wrong; !found.ok; found = await findInstallation(argv)) await showStartFailure(first, found.said);
   endLog();
   // systemd starts it again.
   if (isSupervised()) return app.exit(1);
@@ -79,22 +79,22 @@ async function waitForSetUp(words: readonly string[], wrong: Result<Installation
 }
 
 /** The installation, made now or earlier from a file; null if somebody has to be asked. */
-async function findInstallation(words: readonly string[]): Promise<Result<Installation | null>> {
+async function findInstallation(argv: readonly string[]): Promise<Result<Installation | null>> {
   const before = await readInstallation();
   if (!before.ok) return before;
   // The operator's standing file only sets up a new machine. The command line always counts.
-  if (before.value !== null && !words.some(isProvisioning)) return before;
-  const ordered = await findUnattended(words);
+  if (before.value !== null && !argv.some(isProvisioning)) return before;
+  const ordered = await findUnattended(argv);
   if (!ordered.ok) return ordered;
   if (ordered.value === null) return { ok: true, value: null };
   return installUnattended(ordered.value);
 }
 
-/** For a site file that `findKnown` could not read. An installed kiosk has a window even if its site file is invalid. */
-export async function knownWithCare(
+/** For a site file that `peekWindowSpec` could not read. An installed kiosk has a window even if its site file is invalid. */
+export async function loadWindowSpec(
   { kiosk: id, sitePath, dataPath }: KioskArguments,
   installed: Installation | null,
-): Promise<Result<KnownKiosk>> {
+): Promise<Result<WindowSpec>> {
   const loaded = await loadSite(sitePath);
   if (!loaded.ok && installed === null) return loaded;
   const site = loaded.ok ? loaded.value.site : installed!.site;

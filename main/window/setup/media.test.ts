@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createSite } from '../../site/create';
 import { writeProvisioning } from '../../site/provisioning';
-import { findProvisioningFiles, foundFile, mediaFolders } from './media';
+import { findProvisioningFiles, parseFoundFile, mediaFolders } from './media';
 
 let folder: string;
 beforeAll(async () => {
@@ -29,7 +29,7 @@ it('finds provisioning files on a USB stick, at the top and in its folder, and s
 });
 
 it('reports an invalid file with a message that the page can translate', () => {
-  expect(() => foundFile('a letter')).toThrow(expect.objectContaining({ said: { code: 'no_provisioning_file', values: [] } }));
+  expect(() => parseFoundFile('a letter')).toThrow(expect.objectContaining({ said: { code: 'no_provisioning_file', values: [] } }));
 });
 
 it('looks where each system mounts USB sticks', () => {

@@ -32,8 +32,8 @@ export async function findProvisioningFiles(folders: readonly string[] = mediaFo
   return [...distinct.values()].sort((a, b) => a.site.localeCompare(b.site) || a.kiosk - b.kiosk);
 }
 
-/** The kiosk that a provisioning file is for. @throws Told if it is not such a file */
-export function foundFile(text: string): FoundFile {
+/** The kiosk that a provisioning file is for. @throws AppError if it is not such a file */
+export function parseFoundFile(text: string): FoundFile {
   const header = readProvisioningHeader(text);
   if (!header.ok) throw new AppError(header.said);
   const { site, kiosk, name } = header.value;
@@ -48,7 +48,7 @@ async function filesIn(folder: string): Promise<FoundFile[]> {
       try {
         const found = await withTimeout(stat(file), MEDIA_MS, file);
         if (!found.isFile() || found.size > PROVISIONING_MAX_LENGTH) return [];
-        return [foundFile(await withTimeout(readFile(file, 'utf8'), MEDIA_MS, file))];
+        return [parseFoundFile(await withTimeout(readFile(file, 'utf8'), MEDIA_MS, file))];
       } catch {
         return [];
       }

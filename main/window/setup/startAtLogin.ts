@@ -10,8 +10,8 @@ function autostartFile(): string {
 }
 
 /** An argument of an Exec line: quoted, with special characters escaped. */
-function execWord(word: string): string {
-  return `"${word.replace(/["`$\\]/g, '\\$&').replaceAll('%', '%%')}"`;
+function quoteExecArgument(argument: string): string {
+  return `"${argument.replace(/["`$\\]/g, '\\$&').replaceAll('%', '%%')}"`;
 }
 
 /** Turns starting at login on or off. */
@@ -26,7 +26,7 @@ export async function setStartAtLogin(wanted: boolean): Promise<void> {
     '[Desktop Entry]',
     'Type=Application',
     'Name=Quorum Kiosk',
-    `Exec=${execWord(process.env.APPIMAGE ?? process.execPath)}`,
+    `Exec=${quoteExecArgument(process.env.APPIMAGE ?? process.execPath)}`,
     'Icon=quorum-kiosk',
   ];
   await makeFolder(path.dirname(file));

@@ -6,23 +6,23 @@ import { writeDurably } from '../../storage/files';
 
 export const UNIT = 'quorum-kiosk.service';
 /** This environment variable is set if systemd started the kiosk. */
-const MARK = 'QUORUM_KIOSK_SUPERVISED';
+const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
 /** Exists if the last run ended with an internal error. In the user's runtime folder, named like the unit. */
-const WRONG_FILE = '%t/%N.wrong';
+const FATAL_MARKER = '%t/%N.wrong';
 
 /** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
 const RESTART_S = 5;
-const WRONG_S = 25;
+const FATAL_RESTART_S = 25;
 /** Time limit for a call of systemctl. A start may also have to wait for the delay above. */
 const SYSTEMCTL_MS = 10_000;
 
 /** Arguments that only count once. Those with a value are already saved in installed.json. */
-const DONE_VALUED = ['--provision', '--code-file', '--metrics'];
-const DONE = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
-const ONCE = ['--rejoin'];
+const SETUP_OPTIONS = ['--provision', '--code-file', '--metrics'];
+const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
+const FIRST_RUN_FLAGS = ['--rejoin'];
 
 export function isSupervised(): boolean {
-  return process.env[MARK] !== undefined;
+  return process.env[SUPERVISED_VARIABLE] !== undefined;
 }
 
 /** Quoted for systemd: escapes as in C, and `%` doubled. */
@@ -32,7 +32,7 @@ function quoted(text: string): string {
 
 /** The systemd unit that runs this command and restarts it after a crash. */
 export function unitText(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
-  const variables = Object.entries({ ...environment, [MARK]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
+  const variables = Object.entries({ ...environment, [SUPERVISED_VARIABLE]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
   return `[Unit]
 Description=Quorum Kiosk
 PartOf=graphical-session.target
@@ -47,8 +47,8 @@ Restart=on-failure
 # This signal ends a kiosk that was told to stop and hangs.
 RestartPreventExitStatus=SIGALRM
 RestartSec=${RESTART_S}
-ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${WRONG_FILE}"'
-ExecStartPre=/bin/sh -c 'if rm "${WRONG_FILE}" 2>/dev/null; then sleep ${WRONG_S}; fi'
+ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${FATAL_MARKER}"'
+ExecStartPre=/bin/sh -c 'if rm "${FATAL_MARKER}" 2>/dev/null; then sleep ${FATAL_RESTART_S}; fi'
 # The page's process may end before the kiosk has left, or run out of memory by itself.
 KillMode=mixed
 OOMPolicy=continue
@@ -56,10 +56,10 @@ OOMPolicy=continue
 }
 
 /** The arguments without those that only count once. */
-function lastingWords(words: readonly string[]): readonly string[] {
-  return words.filter(
-    (word, index) =>
-      !DONE.includes(word) && !DONE_VALUED.some((name) => word === name || word.startsWith(`${name}=`) || words[index - 1] === name),
+function withoutSetupArguments(argv: readonly string[]): readonly string[] {
+  return argv.filter(
+    (argument, index) =>
+      !SETUP_FLAGS.includes(argument) && !SETUP_OPTIONS.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
   );
 }
 
@@ -67,12 +67,12 @@ function lastingWords(words: readonly string[]): readonly string[] {
  * Lets the user's systemd run this program instead of this process, and restart it after a crash.
  * @returns why it can't; null if it does
  */
-export async function handOver(): Promise<string | null> {
+export async function handOverToSystemd(): Promise<string | null> {
   const { XDG_RUNTIME_DIR, APPIMAGE, DISPLAY, WAYLAND_DISPLAY } = process.env;
   if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
   // Over ssh. systemd would try to start it for ever.
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
-  const words = lastingWords(process.argv.slice(1));
+  const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
   const write = async (own: readonly string[]) => {
     const text = unitText([APPIMAGE ?? process.execPath, ...own], process.cwd(), process.env);
@@ -81,9 +81,9 @@ export async function handOver(): Promise<string | null> {
   };
   try {
     await mkdir(folder, { recursive: true });
-    await write(words);
-    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_MS + WRONG_S * 1_000);
-    if (words.some((word) => ONCE.includes(word))) await write(words.filter((word) => !ONCE.includes(word)));
+    await write(argv);
+    await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_MS + FATAL_RESTART_S * 1_000);
+    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await write(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
     return null;
   } catch (error) {
     return (error as Error).message.trim();

@@ -6,7 +6,7 @@ import { readKioskArguments } from '../kiosk/arguments';
 import { dataFolder, installationFile, installedSiteFile } from '../site/folders';
 
 /** What is needed to open a window, before the site file is checked. */
-export interface KnownKiosk {
+export interface WindowSpec {
   /** The kiosk's data folder. */
   readonly folder: string;
   readonly title: string;
@@ -18,9 +18,9 @@ export interface KnownKiosk {
 const TOOL_SWITCH = '--tool';
 
 /** The arguments for one of the operator's programs; null to run a kiosk. */
-export function toolWords(words: readonly string[]): readonly string[] | null {
-  const at = words.indexOf(TOOL_SWITCH);
-  return at === -1 ? null : words.slice(at + 1);
+export function toolWords(argv: readonly string[]): readonly string[] | null {
+  const at = argv.indexOf(TOOL_SWITCH);
+  return at === -1 ? null : argv.slice(at + 1);
 }
 
 export function windowTitle(kiosk: KioskId, name: string, site: string): string {
@@ -32,11 +32,11 @@ export function windowTitle(kiosk: KioskId, name: string, site: string): string 
  * asks. It runs synchronously before the app is ready, because the window's profile is in the kiosk's folder.
  * @param mayBeInstalled use the installed kiosk if the command line names none
  */
-export function findKnown(words: readonly string[], mayBeInstalled: boolean): KnownKiosk | null {
-  const args = readKioskArguments(words);
+export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
+  const args = readKioskArguments(argv);
   if (args.ok) return known(args.value.kiosk, args.value.sitePath, args.value.dataPath, false);
   // These change the installation.
-  const changes = words.some((word) => /^--(provision|metrics)\b/.test(word));
+  const changes = argv.some((argument) => /^--(provision|metrics)\b/.test(argument));
   if (args.unnamed === null || !mayBeInstalled || changes) return null;
   const installed = readJson(installationFile());
   const { site, kiosk, kioskMode } = installed ?? {};
@@ -44,7 +44,7 @@ export function findKnown(words: readonly string[], mayBeInstalled: boolean): Kn
   return known(kiosk, installedSiteFile(site), args.unnamed.dataPath, kioskMode === true);
 }
 
-function known(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): KnownKiosk | null {
+function known(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
   const { site, kiosks } = readJson(sitePath) ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
   const own: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);

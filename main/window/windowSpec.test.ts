@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { findKnown } from './firstKiosk';
+import { peekWindowSpec } from './windowSpec';
 
 let home: string;
 let site: string;
@@ -25,18 +25,18 @@ describe('the kiosk to open a window for', () => {
   it('is the one on the command line, with its default folder or the given one', async () => {
     await write(site, SITE);
     const folder = path.join(home, 'match', 'kiosk-1');
-    expect(findKnown(['1', '--site', site], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
-    expect(findKnown(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
+    expect(peekWindowSpec(['1', '--site', site], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
+    expect(peekWindowSpec(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
 
   it('is the installed one if the command line allows that', async () => {
     await write(site, SITE);
     await write(path.join(home, 'installed.json'), { site: 'match', kiosk: 1, kioskMode: true });
-    expect(findKnown([], true)).toMatchObject({ folder: path.join(home, 'match', 'kiosk-1'), locked: true });
-    expect(findKnown([], false)).toBeNull();
+    expect(peekWindowSpec([], true)).toMatchObject({ folder: path.join(home, 'match', 'kiosk-1'), locked: true });
+    expect(peekWindowSpec([], false)).toBeNull();
     // Setting up the machine again needs the full reading.
-    expect(findKnown(['--provision', 'a.kiosk', '--code-file', 'a.txt'], true)).toBeNull();
-    expect(findKnown(['--metrics', '9100'], true)).toBeNull();
+    expect(peekWindowSpec(['--provision', 'a.kiosk', '--code-file', 'a.txt'], true)).toBeNull();
+    expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
   });
 
   it.each([
@@ -48,15 +48,15 @@ describe('the kiosk to open a window for', () => {
     ['no object', 7],
   ])('is left to the full reading of the site file: %s', async (_what, value) => {
     if (value !== undefined) await write(site, value);
-    expect(findKnown(['1', '--site', site], false)).toBeNull();
+    expect(peekWindowSpec(['1', '--site', site], false)).toBeNull();
   });
 
   it('is left to the full reading if the arguments or the installation are invalid', async () => {
     await write(site, SITE);
-    expect(findKnown(['0', '--site', site], true)).toBeNull();
+    expect(peekWindowSpec(['0', '--site', site], true)).toBeNull();
     for (const wrong of [{ site: 'match', kiosk: 300 }, { site: '..', kiosk: 1 }, { kiosk: 1 }]) {
       await write(path.join(home, 'installed.json'), wrong);
-      expect(findKnown([], true)).toBeNull();
+      expect(peekWindowSpec([], true)).toBeNull();
     }
   });
 });

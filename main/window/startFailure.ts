@@ -2,13 +2,13 @@ import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
 import { keepLog, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { app } from './electron';
-import type { FirstWindow } from './firstWindow';
+import type { KioskWindow } from './firstWindow';
 
 /** Time until a kiosk that could not start is tried again. */
 const TRY_AGAIN_MS = 5_000;
 
 /** Shows and logs why the kiosk could not start. Resolves when it is time to try again. */
-export async function tellFailure(first: FirstWindow, why: LocalizedMessage): Promise<void> {
+export async function showStartFailure(first: KioskWindow, why: LocalizedMessage): Promise<void> {
   const { window, ipc, folder } = first;
   const message = toEnglish(why);
   if (message !== first.failure) {
@@ -29,7 +29,7 @@ export async function tellFailure(first: FirstWindow, why: LocalizedMessage): Pr
 }
 
 /** The kiosk has started after all. */
-export function endFailure(first: FirstWindow): void {
+export function clearStartFailure(first: KioskWindow): void {
   if (first.failure === null) return;
   first.failure = null;
   first.mayClose = false;
