@@ -1,6 +1,15 @@
+/** This switch runs one of the operator's programs instead of a kiosk. */
+const TOOL_SWITCH = '--tool';
+
+/** Returns the arguments for one of the operator's programs, or null to run a kiosk. */
+export function toolWords(argv: readonly string[]): readonly string[] | null {
+  const at = argv.indexOf(TOOL_SWITCH);
+  return at === -1 ? null : argv.slice(at + 1);
+}
+
 /**
- * The value of `--name=value` on this program's command line; '' without it. `app.commandLine` can't be used: since Electron 36 it is for
- * Chromium's own switches, and it changes paths to lower case.
+ * Returns the value of `--name=value` on this program's command line, or '' if it is not there. `app.commandLine` can't be used: since
+ * Electron 36 it holds only Chromium's own switches, and it changes paths to lower case.
  */
 export function switchValue(name: string): string {
   const start = `--${name}=`;

@@ -3,16 +3,16 @@ import { Worker } from 'node:worker_threads';
 import { failStop, limitShutdown } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
-import { built } from './built';
+import { toolWords } from './commandLine';
 import { app } from './electron';
-import { peekWindowSpec, toolWords } from './windowSpec';
-import { openWindow, exitWithError } from './firstWindow';
-import { registerScheme } from './protocol';
+import { buildPath, registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
+import { exitWithError, openWindow } from './window';
+import { peekWindowSpec } from './windowSpec';
 
 /**
- * The first moments of the window. This module loads little, so that the window opens at once. Its page loads in another process while
- * a worker thread loads the kiosk's code and reads its log.
+ * The entry point of the Electron app. It imports as little as possible, so that the window opens at once. The page then loads in another
+ * process while a worker thread loads the kiosk's code and reads its log.
  */
 
 failStop();
@@ -20,24 +20,43 @@ failStop();
 /** Chromium's switches that turn off all or part of the page's sandbox. ELECTRON_DISABLE_SANDBOX sets the first one. */
 const UNSAFE_SWITCHES = ['no-sandbox', 'no-zygote-sandbox', 'disable-seccomp-filter-sandbox', 'single-process'];
 
-/** The arguments after the app's own path. Only an unpacked app has its path on the command line. */
+/** Returns the arguments after the app's own path. Only an unpacked app has its path on the command line. */
 function ownArguments(): readonly string[] {
   if (!process.defaultApp) return process.argv.slice(1);
   const at = process.argv.findIndex((argument, index) => index > 0 && path.resolve(argument) === app.getAppPath());
   return process.argv.slice(at + 1);
 }
 
-async function start(): Promise<void> {
+/** Runs a kiosk with its window. A step that returns null has already begun to end the process. */
+async function runKiosk(argv: readonly string[]): Promise<void> {
+  setupApp();
   const unsafe = UNSAFE_SWITCHES.find((name) => app.commandLine.hasSwitch(name));
   if (app.isPackaged && unsafe !== undefined)
     return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
-  const argv = ownArguments();
-  const worker = new Worker(built('main', 'worker.js'), { workerData: { isInstalled: isInstalled() } });
-  const known = peekWindowSpec(argv, isInstalled());
-  const opened = known === null ? null : await openWindow(known);
-  if (known !== null && opened === null) return;
-  const { runKiosk } = await import('./kiosk');
-  await runKiosk(worker, argv, opened);
+
+  const worker = new Worker(buildPath('main', 'worker.js'), { workerData: { isInstalled: isInstalled() } });
+
+  // Usually the window can open now, before any more code is loaded.
+  const spec = peekWindowSpec(argv, isInstalled());
+  const earlyWindow = spec === null ? undefined : await openWindow(spec);
+  if (earlyWindow === null) return;
+
+  const { findKiosk, openWindowFor, startKioskInWorker } = await import('./kiosk');
+  const kiosk = await findKiosk(argv);
+  if (kiosk === null) return;
+  const window = earlyWindow ?? (await openWindowFor(kiosk));
+  if (window === null) return;
+  await startKioskInWorker(worker, kiosk, window);
+}
+
+/** Makes the settings that Electron accepts only before it is ready, and limits the time that quitting may take. */
+function setupApp(): void {
+  // The processor draws forms and lists as fast as a graphics card, whose driver takes time and can fail.
+  app.disableHardwareAcceleration();
+  registerScheme();
+  disableChromiumNetwork();
+  app.on('before-quit', () => limitShutdown());
+  app.on('quit', (_event, status) => limitShutdown(status));
 }
 
 /** Runs one of the operator's programs in this process, without a window. */
@@ -48,14 +67,5 @@ async function runProgram(argv: readonly string[]): Promise<void> {
 }
 
 const tool = toolWords(ownArguments());
-if (tool === null) {
-  // The processor draws forms and lists as fast as a graphics card, whose driver takes time and can fail.
-  app.disableHardwareAcceleration();
-  registerScheme();
-  disableChromiumNetwork();
-  app.on('before-quit', () => limitShutdown());
-  app.on('quit', (_event, status) => limitShutdown(status));
-  void start();
-} else {
-  void runProgram(tool);
-}
+if (tool === null) void runKiosk(ownArguments());
+else void runProgram(tool);

@@ -7,9 +7,7 @@ import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { switchValue } from './commandLine';
-import { app, openPath } from './electron';
-import { clearStartFailure, showStartFailure } from './startFailure';
-import { type KioskWindow, openWindow, exitWithError } from './firstWindow';
+import { app, openPath, powerMonitor } from './electron';
 import { connectThreads, type KioskThread, type MainThread } from './ipc/threads';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
@@ -17,51 +15,64 @@ import { setupPicture } from './picture';
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfPrinter, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
-import { watchSleep } from './sleep';
+import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
+import { exitWithError, type KioskWindow, openWindow } from './window';
 
-function windowMode(installed: Installation | null): WindowMode {
-  if (installed?.kioskMode === true) return 'counter';
-  return process.argv.includes('--demo') ? 'demo' : 'plain';
+/** The main thread's side of a kiosk. `worker.ts` is the other side. */
+
+/** Which kiosk to run. */
+export interface KioskSetup {
+  readonly args: KioskArguments;
+  /** Null if the command line names the kiosk. */
+  readonly installation: Installation | null;
 }
 
-/** Starts the kiosk on the command line, or the installed one, in the worker thread. @param opened its window, if it is already open */
-export async function runKiosk(worker: Worker, argv: readonly string[], opened: KioskWindow | null): Promise<void> {
+/** Returns the kiosk on the command line, or the installed one. If there is none, it returns null and ends the process. */
+export async function findKiosk(argv: readonly string[]): Promise<KioskSetup | null> {
   const read = readKioskArguments(argv);
-  if (!read.ok && (read.unnamed === null || !isInstalled())) return exitWithError(read.message);
-  const found = read.ok
-    ? { args: read.value, installation: null }
-    : await (await import('./setup/machineSetup')).findInstalledKiosk(argv, read.unnamed!);
-  if (found === null) return;
-  let first = opened;
-  if (first === null) {
-    const known = await (await import('./setup/machineSetup')).loadWindowSpec(found.args, found.installation);
-    if (!known.ok) return exitWithError(known.message);
-    first = await openWindow(known.value);
+  if (read.ok) return { args: read.value, installation: null };
+  if (read.unnamed === null || !isInstalled()) {
+    exitWithError(read.message);
+    return null;
   }
-  if (first !== null) await startInWorker(worker, found.args, found.installation, first);
+  const { findInstalledKiosk } = await import('./setup/machineSetup');
+  return findInstalledKiosk(argv, read.unnamed);
+}
+
+/** Opens the window of a kiosk that `peekWindowSpec` could not find. If that fails, it returns null and ends the process. */
+export async function openWindowFor({ args, installation }: KioskSetup): Promise<KioskWindow | null> {
+  const { loadWindowSpec } = await import('./setup/machineSetup');
+  const spec = await loadWindowSpec(args, installation);
+  if (spec.ok) return openWindow(spec.value);
+  exitWithError(spec.message);
+  return null;
 }
 
 /**
- * Starts a kiosk. An installed one shows why it can't and tries again until it starts, because nobody may be there. So does any kiosk
- * whose disk fails.
+ * Starts the kiosk in the worker thread and connects it with its window. If an installed kiosk can't start, it shows why and keeps trying,
+ * because nobody may be there to start it again. So does any kiosk whose disk fails. Other errors end the process.
  */
-async function startInWorker(worker: Worker, args: KioskArguments, installed: Installation | null, first: KioskWindow): Promise<void> {
-  const { window, ipc } = first;
+export async function startKioskInWorker(
+  worker: Worker,
+  { args, installation: installed }: KioskSetup,
+  opened: KioskWindow,
+): Promise<void> {
+  const { window, ipc } = opened;
   const mode = windowMode(installed);
   let { rejoin } = args;
-  /** The page shows no view of an attempt that follows a failed one. */
-  const isShown = () => first.failure === null;
+  // After a failed attempt, the page keeps showing the error until a later one has succeeded.
+  const isShown = () => opened.failure === null;
   const stop = () => {
-    first.mayClose = true;
+    opened.mayClose = true;
     limitShutdown();
     void kiosk.stop();
   };
   const kiosk = connectThreads<KioskThread, MainThread>(worker, {
-    ...createDesktop(first),
+    ...createDesktop(opened),
     log,
     onFolder(folder) {
-      // The data are set aside only once.
+      // Another attempt must not quarantine the data again.
       rejoin = false;
       keepLog(new LogFile(folder));
     },
@@ -78,7 +89,7 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
     },
     onStopping: limitShutdown,
     onStopped(status) {
-      first.mayClose = true;
+      opened.mayClose = true;
       limitShutdown(status);
       endLog();
       // After a broken invariant, end at once. `app.exit` would let Chromium clean up first.
@@ -94,13 +105,13 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   let started = await start();
   while (!started.ok) {
     if (installed === null && started.said.code !== 'file_failed') return exitWithError(started.message);
-    await showStartFailure(first, started.said);
+    await showStartFailure(opened, started.said);
     started = await start();
   }
 
   // The kiosk outlives a start script that was killed.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
-  first.stop = stop;
+  opened.stop = stop;
   app.on('before-quit', (event) => {
     event.preventDefault();
     stop();
@@ -109,8 +120,19 @@ async function startInWorker(worker: Worker, args: KioskArguments, installed: In
   watchSleep(() => void kiosk.slept());
   watchKioskThread(worker, kiosk.ping);
   ipc.serve(kiosk.call);
-  clearStartFailure(first);
+  clearStartFailure(opened);
   process.stdout.write(`ready ${JSON.stringify(started.value)}\n`);
+}
+
+function windowMode(installed: Installation | null): WindowMode {
+  if (installed?.kioskMode === true) return 'counter';
+  return process.argv.includes('--demo') ? 'demo' : 'plain';
+}
+
+/** Calls `slept` when this machine goes to sleep and when it wakes up, because the other kiosks may have sold meanwhile. */
+export function watchSleep(slept: () => void): void {
+  powerMonitor.on('suspend', slept);
+  powerMonitor.on('resume', slept);
 }
 
 /** Returns the functions with which the kiosk's thread prints and opens files. */

@@ -18,10 +18,10 @@ export function isLockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'co
  * Locks a window to the counter: full screen, no menu, no keys that leave the page, and no closing. To get out, stop the kiosk, which
  * needs a manager's PIN.
  */
-export function lockToCounter(window: BrowserWindow, isLeaving: () => boolean): void {
+export function lockToCounter(window: BrowserWindow, mayClose: () => boolean): void {
   window.setKiosk(true);
   window.on('leave-full-screen', () => {
-    if (!isLeaving()) window.setKiosk(true);
+    if (!mayClose()) window.setKiosk(true);
   });
   window.on('minimize', () => window.restore());
   window.webContents.on('before-input-event', (event, input) => {

@@ -14,14 +14,14 @@ const LARGEST_PAGES: readonly Size[] = [
 /** How much of a window's height stays in sight above a window that lies on top of it. */
 const UNCOVERED = 0.1;
 
-/** The zoom factor for a window's content: below 1 if no layout fits into it, above 1 on a large screen. */
+/** Returns the zoom factor for a window's content: below 1 if no layout fits into it, above 1 on a large screen. */
 export function zoomFor({ width, height }: Size): number {
   const toFit = (pages: readonly Size[]) => Math.max(...pages.map((page) => Math.min(width / page.width, height / page.height)));
   return Math.min(toFit(SMALLEST_PAGES), Math.max(1, toFit(LARGEST_PAGES)));
 }
 
 /**
- * The place of one of several windows that share a screen side by side.
+ * Returns the bounds of one of several windows that share a screen side by side.
  * @param column from 1; beyond `columns` it starts over at the left, a little lower
  */
 export function columnBounds(screen: Rectangle, column: number, columns: number): Rectangle {

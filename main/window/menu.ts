@@ -30,7 +30,7 @@ const LABELS = {
   },
 } as const;
 
-/** A small menu: clerks find everything on the screen. Made again when the language changes. */
+/** Sets the menu, which is small because clerks find everything on the screen. Call it again when the language changes. */
 export function setupMenu(language: PrintLanguage, stop: () => void): void {
   const labels = LABELS[language];
   const theme = (label: string, source: 'system' | 'light' | 'dark') => ({

@@ -27,7 +27,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** The file for an app:// address, and its type; null for anything that is not a page file inside the folder. */
+/** Returns the file and the media type for an app:// address, or null unless it names a file of a known type inside the folder. */
 export function pageFile(address: string, folder: string): { readonly file: string; readonly type: string } | null {
   let url: URL;
   let name: string;

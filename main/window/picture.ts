@@ -5,10 +5,12 @@ import { withTimeout } from '../../shared/timeout';
 import { writeDurably } from '../storage/files';
 
 /** The first picture is taken when the kiosk sells, or after this time. */
-const FIRST_MS = 10_000;
+const FIRST_PICTURE_MS = 10_000;
 /** Later pictures are at least this far apart. */
-const EVERY_MS = 2_000;
+const INTERVAL_MS = 2_000;
+/** The time that the page gets to draw itself before the first picture. */
 const DRAW_MS = 400;
+/** The time limit for taking a picture. */
 const CAPTURE_MS = 10_000;
 
 /** Saves a PNG of the window to a file, for machines without a screen. Returns a function to call when the page has changed. */
@@ -31,10 +33,10 @@ export function setupPicture(window: BrowserWindow, isSelling: () => Promise<boo
     scheduled = true;
     setTimeout(() => void take(), delayMs);
   };
-  const latest = setTimeout(() => schedule(0), FIRST_MS);
+  const latest = setTimeout(() => schedule(0), FIRST_PICTURE_MS);
   const onChange = async () => {
     if (first && !(await isSelling())) return;
-    schedule(first ? DRAW_MS : EVERY_MS);
+    schedule(first ? DRAW_MS : INTERVAL_MS);
     if (first) clearTimeout(latest);
     first = false;
   };

@@ -1,13 +1,18 @@
+import path from 'node:path';
 import type { Session } from 'electron';
-import { built } from './built';
-import { protocol, session } from './electron';
+import { app, protocol, session } from './electron';
 import { CONTENT_SECURITY_POLICY, pageFile, SCHEME } from './pages';
 import { setupLockdown } from './security';
 
 /** Chromium's error number for a missing file. */
 const NOT_FOUND = -6;
 
-/** Call this before the app is ready. */
+/** Returns the path of a file or folder in the build's output. The bundler may put this code into any chunk, so it starts from the app. */
+export function buildPath(...names: readonly string[]): string {
+  return path.join(app.getAppPath(), 'out', ...names);
+}
+
+/** Registers the scheme of the app's pages. Call it before the app is ready. */
 export function registerScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: false, codeCache: true } },
@@ -24,7 +29,7 @@ export function setupSession(): void {
   if (isSetUp) return;
   isSetUp = true;
   setupLockdown(session.defaultSession);
-  setupProtocol(session.defaultSession, built('renderer'));
+  setupProtocol(session.defaultSession, buildPath('renderer'));
 }
 
 /**

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { install, readInstallation, writeInstallation } from '../site/installation';
 import { runSite } from '../site/program';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
-import { toolWords } from './windowSpec';
+import { toolWords } from './commandLine';
 import { runTool, TOOLS_HELP } from './tools';
 
 let root: string;

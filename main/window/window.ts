@@ -1,42 +1,92 @@
-import { built } from './built';
+import path from 'node:path';
+import { endLog, log } from '../kiosk/failStop';
 import { switchValue } from './commandLine';
-import { BrowserWindow, workArea } from './electron';
+import { app, BrowserWindow, Menu, workArea } from './electron';
+import { IpcServer } from './ipc/server';
+import { lockToCounter } from './kioskMode';
 import { columnBounds, zoomFor } from './layout';
 import { PAGE_URL } from './pages';
 import { keepPageLoaded } from './pageWatchdog';
+import { claimProfile } from './profile';
+import { buildPath, setupSession } from './protocol';
 import { PAGE_PREFERENCES } from './security';
+import { handOverToSystemd, isSupervised } from './setup/supervisor';
+import type { WindowSpec } from './windowSpec';
 
 const DEFAULT_SIZE = { width: 1280, height: 800 };
 const SMALLEST_SIZE = { minWidth: 400, minHeight: 480 };
 
-/** The number in `--name=N` on the command line; undefined without it. */
-function numberSwitch(name: string): number | undefined {
-  const value = switchValue(name);
-  return /^-?\d+$/.test(value) ? Number(value) : undefined;
+/** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
+export interface KioskWindow {
+  readonly window: BrowserWindow;
+  /** The kiosk's data folder. */
+  readonly folder: string;
+  /** Holds the page's requests until the kiosk can respond to them. */
+  readonly ipc: IpcServer;
+  /** Whether the window may close normally, because the kiosk has failed to start or is shutting down. */
+  mayClose: boolean;
+  /** Handles SIGTERM and SIGINT. */
+  stop: () => void;
+  /** Why the last attempt to start the kiosk failed, or null. */
+  failure: string | null;
 }
 
-/** The place for `--window-column=2/3`. */
-function givenBounds() {
-  const [, column, columns] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
-  if (column === undefined || columns === undefined) return {};
-  return columnBounds(workArea(), Number(column), Number(columns));
+/** Ends the process with status 1 and a message on stderr. A dialog would wait for somebody at the screen and ignore signals meanwhile. */
+export function exitWithError(message: string): void {
+  process.stderr.write(`${message}\n`);
+  endLog();
+  app.exit(1);
+}
+
+/** Opens a kiosk's window. Resolves with null, and ends this process, if the window is already open or systemd takes over. */
+export async function openWindow({ folder, title, locked }: WindowSpec): Promise<KioskWindow | null> {
+  // Each kiosk has its own profile and lock.
+  if (!claimProfile(path.join(folder, 'window'))) {
+    exitWithError(`${title} is already open with the data folder ${folder}`);
+    return null;
+  }
+  if (locked && !isSupervised()) {
+    app.releaseSingleInstanceLock();
+    const why = await handOverToSystemd();
+    if (why === null) {
+      app.exit(0);
+      return null;
+    }
+    log(`this kiosk will not restart after a crash: ${why}`);
+    app.requestSingleInstanceLock();
+  }
+  // Prevents Electron's default menu. A window that is locked to the counter gets no menu at all.
+  Menu.setApplicationMenu(null);
+  await app.whenReady();
+  setupSession();
+  const window = createBrowserWindow(title, locked, () => opened.mayClose);
+  const opened: KioskWindow = { window, folder, ipc: new IpcServer(window), mayClose: false, stop: () => app.exit(0), failure: null };
+  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => opened.stop());
+  // Starting the kiosk again shows this window.
+  app.on('second-instance', () => {
+    if (window.isDestroyed()) return;
+    if (window.isMinimized()) window.restore();
+    window.focus();
+  });
+  if (locked) lockToCounter(window, () => opened.mayClose);
+  return opened;
 }
 
 /**
- * The kiosk's only window. Closing it kills the process at once, like a power cut, which tests a crash. A window that is locked to the
- * counter can't be closed.
+ * Unless `mayClose` returns true, closing the window kills the process at once, so that a visitor can simulate a power cut. A window that
+ * is locked to the counter ignores the attempt instead.
  */
-export function createWindow(title: string, isLeaving: () => boolean, locked: boolean, log: (line: string) => void): BrowserWindow {
+function createBrowserWindow(title: string, locked: boolean, mayClose: () => boolean): BrowserWindow {
   const window = new BrowserWindow({
     width: numberSwitch('window-width') ?? DEFAULT_SIZE.width,
     height: numberSwitch('window-height') ?? DEFAULT_SIZE.height,
     ...SMALLEST_SIZE,
-    ...givenBounds(),
+    ...requestedBounds(),
     title,
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: built('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: buildPath('preload', 'index.cjs') },
   });
   const zoom = () => {
     // A minimised window has no size on Windows.
@@ -50,10 +100,23 @@ export function createWindow(title: string, isLeaving: () => boolean, locked: bo
   });
   window.on('page-title-updated', (event) => event.preventDefault());
   window.on('close', (event) => {
-    if (isLeaving()) return;
+    if (mayClose()) return;
     if (locked) event.preventDefault();
     else process.kill(process.pid, 'SIGKILL');
   });
   keepPageLoaded(window, PAGE_URL, log);
   return window;
+}
+
+/** Returns the number in `--name=N` on the command line, or undefined. */
+function numberSwitch(name: string): number | undefined {
+  const value = switchValue(name);
+  return /^-?\d+$/.test(value) ? Number(value) : undefined;
+}
+
+/** Returns the bounds that a switch such as `--window-column=2/3` asks for, or none. */
+function requestedBounds() {
+  const [, column, columns] = /^(\d+)\/(\d+)$/.exec(switchValue('window-column')) ?? [];
+  if (column === undefined || columns === undefined) return {};
+  return columnBounds(workArea(), Number(column), Number(columns));
 }

@@ -5,22 +5,13 @@ import { isKioskId, NAME_ID } from '../../shared/constants';
 import { readKioskArguments } from '../kiosk/arguments';
 import { dataFolder, installationFile, installedSiteFile } from '../site/folders';
 
-/** What is needed to open a window, before the site file is checked. */
+/** What is needed to open a kiosk's window. */
 export interface WindowSpec {
   /** The kiosk's data folder. */
   readonly folder: string;
   readonly title: string;
-  /** The window is locked to the counter. */
+  /** Whether the window is locked to the counter: see `lockToCounter`. */
   readonly locked: boolean;
-}
-
-/** Runs one of the operator's programs instead of a kiosk. */
-const TOOL_SWITCH = '--tool';
-
-/** The arguments for one of the operator's programs; null to run a kiosk. */
-export function toolWords(argv: readonly string[]): readonly string[] | null {
-  const at = argv.indexOf(TOOL_SWITCH);
-  return at === -1 ? null : argv.slice(at + 1);
 }
 
 export function windowTitle(kiosk: KioskId, name: string, site: string): string {
@@ -28,23 +19,24 @@ export function windowTitle(kiosk: KioskId, name: string, site: string): string 
 }
 
 /**
- * Finds the kiosk on the command line, or the installed one. Null if that is not certain: the full reading then reports what is wrong, or
- * asks. It runs synchronously before the app is ready, because the window's profile is in the kiosk's folder.
- * @param mayBeInstalled use the installed kiosk if the command line names none
+ * Finds the window for the kiosk on the command line, or for the installed one, without loading the code that validates a site.
+ * It is synchronous because Chromium's profile, which is in the kiosk's folder, must be set before the app is ready.
+ * @param mayBeInstalled whether to use the installed kiosk if the command line names none
+ * @returns null if anything is missing or invalid; the steps that follow then report the error, or ask
  */
 export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
   const args = readKioskArguments(argv);
-  if (args.ok) return known(args.value.kiosk, args.value.sitePath, args.value.dataPath, false);
-  // These change the installation.
+  if (args.ok) return readWindowSpec(args.value.kiosk, args.value.sitePath, args.value.dataPath, false);
+  // These options change the installation, so the saved one does not count.
   const changes = argv.some((argument) => /^--(provision|metrics)\b/.test(argument));
   if (args.unnamed === null || !mayBeInstalled || changes) return null;
   const installed = readJson(installationFile());
   const { site, kiosk, kioskMode } = installed ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !isKioskId(kiosk)) return null;
-  return known(kiosk, installedSiteFile(site), args.unnamed.dataPath, kioskMode === true);
+  return readWindowSpec(kiosk, installedSiteFile(site), args.unnamed.dataPath, kioskMode === true);
 }
 
-function known(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
+function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
   const { site, kiosks } = readJson(sitePath) ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
   const own: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);

@@ -3,16 +3,15 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../shared/api/ipc';
 import { localized } from '../../shared/i18n/messages';
 import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
-import { openWindow } from './firstWindow';
+import { watchSleep } from './kiosk';
 import { setupMenu } from './menu';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL } from './pages';
 import { HiddenPage } from './print/hiddenPage';
 import { registerScheme } from './protocol';
 import { PAGE_PREFERENCES } from './security';
 import { runAssistant } from './setup/firstStart';
-import { watchSleep } from './sleep';
 import { type FakeWindow, type MenuEntry, reset, served, told, world } from './testing/electron';
-import { createWindow } from './window';
+import { openWindow } from './window';
 
 vi.mock('./electron', async () => (await import('./testing/electron')).electron);
 vi.mock('./setup/supervisor', () => ({ isSupervised: () => true }));
@@ -75,12 +74,8 @@ it('the session of all windows grants no permissions, and serves its files with 
 });
 
 it('every window has the common web preferences and the preload script; a hidden page runs no scripts', async () => {
-  createWindow(
-    'Kiosk 1',
-    () => false,
-    false,
-    () => undefined,
-  );
+  await openWindow(KIOSK);
+  world.handlers.clear();
   await assistant();
   await new HiddenPage().use(async () => undefined, 1_000);
   expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([

@@ -4,14 +4,14 @@ import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob
 import { isBeingCancelled } from '../../requests/openSales';
 import { pagesHtml } from './pageHtml';
 
-/** By this time a kiosk sells or says why it can't. */
+/** The queue's first round waits this long after the start. By then the kiosk sells, or says why it can't. */
 const FIRST_POLL_MS = 1_000;
-/** The page gets this time to draw a change first, because the queue's first round loads the code for printers. */
+/** The queue resumes this long after a change, so that the page draws first. Its first round loads the code for printers. */
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
   readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket'>;
-  /** For "PDF to a folder". */
+  /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
   readonly pdf: DocumentPrinter;
@@ -20,7 +20,7 @@ export interface PrintingDeps {
   readonly log: (line: string) => void;
 }
 
-/** What all printed pages of this kiosk have in common. */
+/** Returns what all printed pages of this kiosk have in common. */
 export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'language'>): PageDeps {
   const { id } = kiosk.service.view().site;
   return {
@@ -30,13 +30,13 @@ export function pageDeps({ kiosk, language }: Pick<PrintingDeps, 'kiosk' | 'lang
   };
 }
 
-/** The system's printing, and the function that makes its documents. */
+/** The system's spooler, and the function that makes documents in its format. */
 export interface SystemPrinting {
   readonly spooler: Spooler;
   readonly document: DocumentPrinter;
 }
 
-/** CUPS takes PDFs. On Windows, Electron prints. */
+/** Returns CUPS, which takes PDFs. On Windows it returns Electron's printing, which takes HTML. */
 export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): SystemPrinting {
   if (process.platform !== 'win32') return { spooler: new CupsSpooler(), document: pdf };
   return {
@@ -45,7 +45,7 @@ export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): S
   };
 }
 
-/** The kiosk's print queue. It uses this window's renderer, and the log for claims. */
+/** Creates the kiosk's print queue. It renders pages in a hidden page of this app, and claims each print in the log. */
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { spooler, document } = deps.system;
@@ -57,7 +57,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
     isOffline: () => service.view().reserve?.alone === true,
-    // In the name of whoever stands at the window: that is who hands the paper out.
+    // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
     log: deps.log,

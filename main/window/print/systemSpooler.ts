@@ -6,7 +6,7 @@ import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, Submitted } from '../../printing';
 import { documentUrl } from './pageHtml';
 
-/** The page that prints: see `HiddenPage`. */
+/** The part of `HiddenPage` that the spooler uses. */
 export interface PrintingPage {
   use<T>(work: (contents: Pick<WebContents, 'loadURL' | 'print' | 'getPrintersAsync'>) => Promise<T>, limitMs: number): Promise<T>;
 }
@@ -82,12 +82,12 @@ export class SystemSpooler implements Spooler {
     });
   }
 
-  /** Unknown: a page may have been printed or not. */
+  /** Finds no jobs, because Electron does not report what has become of one. */
   async find(): Promise<ReadonlyMap<string, SpooledState>> {
     return new Map();
   }
 
-  /** Not possible. */
+  /** Does nothing, because Electron can't cancel a job. */
   async cancel(): Promise<void> {}
 
   private async list(): Promise<readonly PrinterView[] | null> {
@@ -122,7 +122,7 @@ function toPrinterView({ name, displayName }: PrinterInfo, defaultPrinter: strin
   return { name, label: displayName || name, isDefault: name === defaultPrinter, state: 'untold', detail: null };
 }
 
-/** The default printer of Windows, which Electron no longer tells since version 36; null if there is none. */
+/** Returns the default printer of Windows, or null. Electron has not reported it since version 36. */
 async function findWindowsDefaultPrinter(): Promise<string | null> {
   const script = '[Console]::OutputEncoding = [Text.Encoding]::UTF8; (Get-CimInstance Win32_Printer -Filter "Default = TRUE").Name';
   return runCommand('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script], PRINTERS_MS).then(

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { renderSVG } from 'uqr';
 import { z } from 'zod';
 import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
+import type { KioskId } from '../../../shared/ballot';
 import type { SiteFile } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
@@ -9,7 +11,6 @@ import { createRouter, route } from '../../requests/router';
 import { homeFolder } from '../../site/folders';
 import { type Installation, install, openOwn, packedSite } from '../../site/installation';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../../site/provisioning';
-import { built } from '../built';
 import { app, BrowserWindow, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
@@ -18,11 +19,10 @@ import { HiddenPage } from '../print/hiddenPage';
 import { createPdfPrinter } from '../print/pdf';
 import { systemPrinting } from '../print/printing';
 import { SystemSpooler } from '../print/systemSpooler';
-import { testPage } from '../print/testPage';
 import { claimProfile } from '../profile';
-import { setupSession } from '../protocol';
+import { buildPath, setupSession } from '../protocol';
 import { PAGE_PREFERENCES } from '../security';
-import { findProvisioningFiles, parseFoundFile, MEDIA_MS } from './media';
+import { findProvisioningFiles, MEDIA_MS, parseFoundFile } from './media';
 
 const WINDOW_SIZE = { width: 1024, height: 720 };
 const TEST_PAGE = { widthMm: 80, heightMm: 127 };
@@ -35,7 +35,7 @@ export interface FirstStart {
 
 export type AssistantRoutes = ReturnType<typeof assistantRoutes>;
 
-/** Asks in its own window how to set up this machine. Null if the window was closed and nothing was set up. */
+/** Asks in its own window how to set up this machine. Resolves with null if the window is closed before that is done. */
 export async function runAssistant(log: (line: string) => void): Promise<FirstStart | null> {
   if (!claimProfile(path.join(homeFolder(), 'assistant'))) return null;
   await app.whenReady();
@@ -48,7 +48,7 @@ export async function runAssistant(log: (line: string) => void): Promise<FirstSt
     show: false,
     autoHideMenuBar: true,
     backgroundColor: '#10231b',
-    webPreferences: { ...PAGE_PREFERENCES, preload: built('preload', 'index.cjs') },
+    webPreferences: { ...PAGE_PREFERENCES, preload: buildPath('preload', 'index.cjs') },
   });
   window.setMenu(null);
   window.once('ready-to-show', () => window.show());
@@ -109,8 +109,18 @@ function assistantRoutes(window: BrowserWindow, site: SiteFile | null, done: (re
       const installed = await install(opened, choices);
       if (!installed.ok) throw new AppError(installed.said);
       done({ installation: installed.value, printer });
-      // Send the answer first.
+      // Send the response first.
       setImmediate(() => window.destroy());
     }),
   };
+}
+
+/**
+ * Returns an SVG page that has the size of a ticket but can't be mistaken for one. Its frame shows whether the margins are cut off, and
+ * its code tests a scanner.
+ */
+function testPage(kiosk: KioskId, site: string): string {
+  const escaped = site.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const code = renderSVG(`quorum-kiosk test ${site} kiosk ${kiosk}`).replace('<svg ', '<svg x="20" y="52" width="40" height="40" ');
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 80 127" font-family="sans-serif" text-anchor="middle"><rect x="3" y="3" width="74" height="121" fill="none" stroke="#000" stroke-width="0.6"/><text x="40" y="20" font-size="8" font-weight="bold">TEST</text><text x="40" y="32" font-size="5">${escaped}</text><text x="40" y="42" font-size="5">kiosk ${kiosk}</text>${code}<text x="40" y="108" font-size="4">The frame is whole: nothing is cut off.</text></svg>`;
 }

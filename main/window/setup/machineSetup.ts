@@ -14,12 +14,12 @@ import {
 import { loadSite, type Result } from '../../site/load';
 import { app } from '../electron';
 import { showStartFailure } from '../startFailure';
+import { exitWithError, openWindow } from '../window';
 import { type WindowSpec, windowTitle } from '../windowSpec';
-import { openWindow, exitWithError } from '../firstWindow';
 import { setStartAtLogin } from './startAtLogin';
 import { isSupervised } from './supervisor';
 
-/** Returns the kiosk of this machine, and sets the machine up if it is new. Null if there is none; then the process ends. */
+/** Returns the kiosk of this machine, and sets the machine up if it is new. If that fails, it returns null and ends the process. */
 export async function findInstalledKiosk(
   argv: readonly string[],
   unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'>,
@@ -36,7 +36,7 @@ export async function findInstalledKiosk(
   return { args: { ...unnamed, ...locateKiosk(installation), metrics: installation.metrics }, installation };
 }
 
-/** Finds the installation, or makes it from a file or with the assistant. Null if there is none; then the process ends. */
+/** Finds the installation, or makes it from a file or with the assistant. If that fails, it returns null and ends the process. */
 async function setUpMachine(argv: readonly string[], dataPath: string | null): Promise<Installation | null> {
   const found = await findInstallation(argv);
   if (found.ok) return found.value ?? askForInstallation(dataPath);
@@ -65,12 +65,12 @@ function isProvisioning(argument: string): boolean {
   return argument.startsWith('--provision');
 }
 
-/** Shows what is wrong with the files of the installation, and starts over later. */
-async function waitForSetUp(argv: readonly string[], wrong: Result<Installation | null>): Promise<void> {
+/** Shows what is wrong with the files of the installation, and restarts the program once they are repaired. */
+async function waitForSetUp(argv: readonly string[], failed: Result<Installation | null>): Promise<void> {
   const folder = path.join(homeFolder(), 'assistant');
-  const first = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
-  if (first === null) return;
-  for (let found = wrong; !found.ok; found = await findInstallation(argv)) await showStartFailure(first, found.said);
+  const opened = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
+  if (opened === null) return;
+  for (let found = failed; !found.ok; found = await findInstallation(argv)) await showStartFailure(opened, found.said);
   endLog();
   // systemd starts it again.
   if (isSupervised()) return app.exit(1);
@@ -78,19 +78,19 @@ async function waitForSetUp(argv: readonly string[], wrong: Result<Installation 
   app.exit(0);
 }
 
-/** The installation, made now or earlier from a file; null if somebody has to be asked. */
+/** Reads the installation, or makes it from a provisioning file. The value is null if the assistant has to ask for it. */
 async function findInstallation(argv: readonly string[]): Promise<Result<Installation | null>> {
   const before = await readInstallation();
   if (!before.ok) return before;
-  // The operator's standing file only sets up a new machine. The command line always counts.
+  // `unattended.json` only sets up a new machine, but `--provision` also replaces an installation.
   if (before.value !== null && !argv.some(isProvisioning)) return before;
-  const ordered = await findUnattended(argv);
-  if (!ordered.ok) return ordered;
-  if (ordered.value === null) return { ok: true, value: null };
-  return installUnattended(ordered.value);
+  const unattended = await findUnattended(argv);
+  if (!unattended.ok) return unattended;
+  if (unattended.value === null) return { ok: true, value: null };
+  return installUnattended(unattended.value);
 }
 
-/** For a site file that `peekWindowSpec` could not read. An installed kiosk has a window even if its site file is invalid. */
+/** Like `peekWindowSpec`, but validates the site file. An installed kiosk gets a window even if that file is invalid. */
 export async function loadWindowSpec(
   { kiosk: id, sitePath, dataPath }: KioskArguments,
   installed: Installation | null,

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createSite } from '../../site/create';
 import { writeProvisioning } from '../../site/provisioning';
-import { findProvisioningFiles, parseFoundFile, mediaFolders } from './media';
+import { findProvisioningFiles, mediaFolders, parseFoundFile } from './media';
 
 let folder: string;
 beforeAll(async () => {

@@ -6,7 +6,7 @@ import { AppError } from '../../../shared/i18n/messages';
 import { withTimeout } from '../../../shared/timeout';
 import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../../site/provisioning';
 
-/** Most files read per USB stick. For more, there is the system's file dialog. */
+/** At most this many files are read in each folder. Others can be opened with the system's file dialog. */
 const FILES_MAX = 300;
 /** Time limit for reading a folder or a file on a drive. A network drive without its server never responds. */
 export const MEDIA_MS = 3_000;
@@ -23,7 +23,7 @@ function driveRoots(platform: NodeJS.Platform = process.platform): readonly stri
   return platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];
 }
 
-/** The provisioning files on each USB stick, at the top or in a folder `provisioning`. Unreadable files are skipped. */
+/** Finds the provisioning files on each USB stick, at the top or in a folder `provisioning`. Unreadable files are skipped. */
 export async function findProvisioningFiles(folders: readonly string[] = mediaFolders()): Promise<readonly FoundFile[]> {
   const below = await Promise.all(folders.map(async (folder) => (await names(folder)).map((name) => path.join(folder, name))));
   const roots = [...folders, ...below.flat(), ...driveRoots()];
@@ -32,7 +32,7 @@ export async function findProvisioningFiles(folders: readonly string[] = mediaFo
   return [...distinct.values()].sort((a, b) => a.site.localeCompare(b.site) || a.kiosk - b.kiosk);
 }
 
-/** The kiosk that a provisioning file is for. @throws AppError if it is not such a file */
+/** Reads from a provisioning file's header which kiosk it is for. @throws AppError if it is not such a file */
 export function parseFoundFile(text: string): FoundFile {
   const header = readProvisioningHeader(text);
   if (!header.ok) throw new AppError(header.said);

@@ -7,7 +7,7 @@ import { writeDurably } from '../../storage/files';
 export const UNIT = 'quorum-kiosk.service';
 /** This environment variable is set if systemd started the kiosk. */
 const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
-/** Exists if the last run ended with an internal error. In the user's runtime folder, named like the unit. */
+/** This file exists if the last run ended with an internal error. It is in the user's runtime folder, and is named after the unit. */
 const FATAL_MARKER = '%t/%N.wrong';
 
 /** Delay before a crashed kiosk restarts. After an internal error it is longer, so that the kiosk does not keep disturbing the others. */
@@ -16,21 +16,22 @@ const FATAL_RESTART_S = 25;
 /** Time limit for a call of systemctl. A start may also have to wait for the delay above. */
 const SYSTEMCTL_MS = 10_000;
 
-/** Arguments that only count once. Those with a value are already saved in installed.json. */
+/** These arguments set up the machine. Their effect is saved in installed.json, so systemd's unit leaves them out. */
 const SETUP_OPTIONS = ['--provision', '--code-file', '--metrics'];
 const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once'];
+/** The unit has these for its first run only. */
 const FIRST_RUN_FLAGS = ['--rejoin'];
 
 export function isSupervised(): boolean {
   return process.env[SUPERVISED_VARIABLE] !== undefined;
 }
 
-/** Quoted for systemd: escapes as in C, and `%` doubled. */
+/** Quotes a text for systemd, which takes escapes as in C and needs `%` doubled. */
 function quoted(text: string): string {
   return JSON.stringify(text).replaceAll('%', '%%');
 }
 
-/** The systemd unit that runs this command and restarts it after a crash. */
+/** Returns the systemd unit that runs this command and restarts it after a crash. */
 export function unitText(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
   const variables = Object.entries({ ...environment, [SUPERVISED_VARIABLE]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
   return `[Unit]
@@ -55,22 +56,22 @@ OOMPolicy=continue
 `;
 }
 
-/** The arguments without those that only count once. */
 function withoutSetupArguments(argv: readonly string[]): readonly string[] {
   return argv.filter(
     (argument, index) =>
-      !SETUP_FLAGS.includes(argument) && !SETUP_OPTIONS.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
+      !SETUP_FLAGS.includes(argument) &&
+      !SETUP_OPTIONS.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
   );
 }
 
 /**
  * Lets the user's systemd run this program instead of this process, and restart it after a crash.
- * @returns why it can't; null if it does
+ * @returns null if systemd has started it, and otherwise the reason why not
  */
 export async function handOverToSystemd(): Promise<string | null> {
   const { XDG_RUNTIME_DIR, APPIMAGE, DISPLAY, WAYLAND_DISPLAY } = process.env;
   if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
-  // Over ssh. systemd would try to start it for ever.
+  // Without a display, as in an ssh session, systemd would restart the kiosk for ever.
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
   const argv = withoutSetupArguments(process.argv.slice(1));
   const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
@@ -83,7 +84,8 @@ export async function handOverToSystemd(): Promise<string | null> {
     await mkdir(folder, { recursive: true });
     await write(argv);
     await runCommand('systemctl', ['--user', 'start', UNIT], SYSTEMCTL_MS + FATAL_RESTART_S * 1_000);
-    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument))) await write(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
+    if (argv.some((argument) => FIRST_RUN_FLAGS.includes(argument)))
+      await write(argv.filter((argument) => !FIRST_RUN_FLAGS.includes(argument)));
     return null;
   } catch (error) {
     return (error as Error).message.trim();
