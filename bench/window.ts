@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeSeason } from '../e2e/season';
+import { writeSeason } from '../e2e/harness/season';
 import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';

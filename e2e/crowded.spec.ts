@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { test as base, type Page } from '@playwright/test';
-import { saveSettings } from './api';
-import { BY_HAND, openAlone, resize } from './clerk';
-import { Cluster, expect, result, SEASON } from './cluster';
-import { tidy } from './looks';
+import { saveSettings } from './helpers/api';
+import { BY_HAND, openAlone, resize } from './helpers/clerk';
+import { Cluster, expect, result, SEASON } from './harness/cluster';
+import { tidy } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */
 

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { likelyCash } from '../renderer/sell/tender';
-import { call } from './api';
-import { auditLog, wholeLog } from './books';
+import { call } from './helpers/api';
+import { auditLog, wholeLog } from './helpers/books';
 import {
   type AppError,
   type Clerk,
@@ -35,9 +35,9 @@ import {
   touchSell,
   type,
   typeSale,
-} from './boxOffice';
-import { type Cluster, result, test } from './cluster';
-import { pdfsIn, readPages, scannedFrom } from './paper';
+} from './helpers/boxOffice';
+import { type Cluster, result, test } from './harness/cluster';
+import { pdfsIn, readPages, scannedFrom } from './helpers/paper';
 
 /**
  * A whole evening of a box office in three windows, with many things going wrong. The test keeps its own record of each drawer. At

@@ -1,10 +1,10 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { call } from './api';
-import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './clerk';
-import { expect, SEASON, sell, test } from './cluster';
-import { cleanInThemes, tidy } from './looks';
+import { call } from './helpers/api';
+import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './helpers/clerk';
+import { expect, SEASON, sell, test } from './harness/cluster';
+import { cleanInThemes, tidy } from './helpers/looks';
 
 /**
  * Checks every dialog, and the screens of a kiosk that does not sell, with axe: contrast in all themes, and the size of touch targets.

@@ -10,15 +10,15 @@ import { UNIT, unitText } from '../main/window/setup/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
 import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { localized } from '../shared/i18n/messages';
-import { call } from './api';
-import { createManager } from './boxOffice';
-import { pageOf } from './chromium';
-import { Cluster, expect, onlyInElectron, START_MS, sell, unpackedProgram } from './cluster';
-import { launch } from './launch';
-import { cleanInThemes, tidy } from './looks';
+import { call } from './helpers/api';
+import { createManager } from './helpers/boxOffice';
+import { pageOf } from './harness/chromium';
+import { Cluster, expect, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
+import { launch } from './harness/launch';
+import { cleanInThemes, tidy } from './helpers/looks';
 import { execute, output, ROOT } from './packages/release';
-import { readPages, scannedFrom } from './paper';
-import { UserManager, whyNoUserManager } from './userManager';
+import { readPages, scannedFrom } from './helpers/paper';
+import { UserManager, whyNoUserManager } from './harness/userManager';
 
 /** A machine that was not set up yet, with its own home folder and a provisioning file. */
 class Machine {

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { PrivateMounts } from '../main/kiosk/testing/mounts';
-import { openAlone } from './clerk';
-import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './cluster';
-import { launch } from './launch';
-import { readPages } from './paper';
+import { PrivateMounts } from './harness/mounts';
+import { openAlone } from './helpers/clerk';
+import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
+import { launch } from './harness/launch';
+import { readPages } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
 

@@ -1,6 +1,6 @@
-import { createManager, go, openAlone, openShift } from './clerk';
-import { expect, test } from './cluster';
-import { cleanInThemes, tidy } from './looks';
+import { createManager, go, openAlone, openShift } from './helpers/clerk';
+import { expect, test } from './harness/cluster';
+import { cleanInThemes, tidy } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
 

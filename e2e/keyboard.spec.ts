@@ -1,6 +1,6 @@
-import { chip, openAlone, resize } from './clerk';
-import { expect, result, test } from './cluster';
-import { Keys } from './keys';
+import { chip, openAlone, resize } from './helpers/clerk';
+import { expect, result, test } from './harness/cluster';
+import { Keys } from './helpers/keys';
 
 /** A day without mouse or touch, from the first manager to the Z report. */
 

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { freePorts } from '../scripts/ports.mjs';
-import { go } from './clerk';
-import { expect, sellAndDismiss, test } from './cluster';
+import { go } from './helpers/clerk';
+import { expect, sellAndDismiss, test } from './harness/cluster';
 import { output, ROOT } from './packages/release';
 
 test.use({ site: ['--event', 'match=100:1200'] });

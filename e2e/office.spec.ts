@@ -5,11 +5,11 @@ import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
 import type { Request } from '../shared/api/requests';
-import { call, execute, saveSettings } from './api';
-import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './clerk';
-import { expect, onlyInElectron, result, test } from './cluster';
-import { cleanInThemes, tidy } from './looks';
-import { blind, coloursOf, wordsOf } from './printed';
+import { call, execute, saveSettings } from './helpers/api';
+import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './helpers/clerk';
+import { expect, onlyInElectron, result, test } from './harness/cluster';
+import { cleanInThemes, tidy } from './helpers/looks';
+import { blind, coloursOf, wordsOf } from './helpers/printed';
 
 /** A box office at one window: first start, drawer, payment, lock, void, gate, events. */
 

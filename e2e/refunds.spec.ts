@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import type { Request } from '../shared/api/requests';
-import { call, execute } from './api';
-import { createManager, go, openAlone, openShift, resize } from './clerk';
-import { expect, test } from './cluster';
-import { cleanInThemes, tidy } from './looks';
+import { call, execute } from './helpers/api';
+import { createManager, go, openAlone, openShift, resize } from './helpers/clerk';
+import { expect, test } from './harness/cluster';
+import { cleanInThemes, tidy } from './helpers/looks';
 
 /** Refunds at one window: single tickets, used ones, and those of a cancelled event. */
 

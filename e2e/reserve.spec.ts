@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { SiteFile } from '../shared/domain/site';
-import { ask, wholeLog } from './books';
+import { ask, wholeLog } from './helpers/books';
 import {
   type AppError,
   closeShift,
@@ -17,9 +17,9 @@ import {
   sellAndPrint,
   signIn,
   touchSell,
-} from './boxOffice';
-import { Cable } from './cable';
-import { test as base, expect, result } from './cluster';
+} from './helpers/boxOffice';
+import { Cable } from './harness/cable';
+import { test as base, expect, result } from './harness/cluster';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cp, mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, onlyInElectron, START_MS, test } from './cluster';
+import { expect, onlyInElectron, START_MS, test } from './harness/cluster';
 import { ROOT } from './packages/release';
 
 const TITLE = 'without user namespaces, npm start opens the demo and says once that it has no sandbox';

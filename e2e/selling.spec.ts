@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { execute } from './api';
-import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './cluster';
-import { Keys } from './keys';
-import { blind, codesOf, verified, wordsOf } from './printed';
+import { execute } from './helpers/api';
+import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { Keys } from './helpers/keys';
+import { blind, codesOf, verified, wordsOf } from './helpers/printed';
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openAll([1, 2, 3]);

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
-import { call, execute, saveSettings } from './api';
-import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './clerk';
-import { test as base, Cluster, expect, result, SEASON, sell } from './cluster';
-import { SIZES, tidy } from './looks';
+import { call, execute, saveSettings } from './helpers/api';
+import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './helpers/clerk';
+import { test as base, Cluster, expect, result, SEASON, sell } from './harness/cluster';
+import { SIZES, tidy } from './helpers/looks';
 
 /** Nothing on the Sell screen moves, so that a touch never lands on another key; and all that a sale needs is on screen. */
 

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { execute } from './api';
-import { BY_HAND, go, openAlone, resize } from './clerk';
-import { expect, result, sell, sellAndDismiss, test } from './cluster';
-import { cleanInThemes, SIZES } from './looks';
+import { execute } from './helpers/api';
+import { BY_HAND, go, openAlone, resize } from './helpers/clerk';
+import { expect, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { cleanInThemes, SIZES } from './helpers/looks';
 
 /** What a kiosk brings along for a bare touchscreen: a keyboard, sounds and a font. */
 

@@ -4,10 +4,10 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { ALPHA } from '../shared/constants';
-import { execute } from './api';
-import { resize } from './clerk';
-import { type Cluster, expect, result, sell, sellAndDismiss, test } from './cluster';
-import { Keys } from './keys';
+import { execute } from './helpers/api';
+import { resize } from './helpers/clerk';
+import { type Cluster, expect, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { Keys } from './helpers/keys';
 
 /** What the window shows while an outcome is unknown, and afterwards; and what it offers after data or members were lost. */
 

@@ -6,9 +6,9 @@ import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { placeAtFreePorts } from '../scripts/ports.mjs';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
-import { execute } from './api';
-import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './cluster';
-import { cleanInThemes, tidy } from './looks';
+import { execute } from './helpers/api';
+import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './harness/cluster';
+import { cleanInThemes, tidy } from './helpers/looks';
 import { output, ROOT } from './packages/release';
 
 /** The real `npm start`, as somebody sees it who has only read the assignment. */

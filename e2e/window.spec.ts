@@ -2,11 +2,11 @@ import { execFile } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { call } from './api';
-import { type } from './boxOffice';
-import { openAlone } from './clerk';
-import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './cluster';
-import { runInKioskThread } from './kioskThread';
+import { call } from './helpers/api';
+import { type } from './helpers/boxOffice';
+import { openAlone } from './helpers/clerk';
+import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './harness/cluster';
+import { runInKioskThread } from './harness/kioskThread';
 import { output, ROOT } from './packages/release';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];

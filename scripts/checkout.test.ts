@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Processes } from '../main/kiosk/testing/processes';
+import { Processes } from '../e2e/harness/site';
 import { skipAllBecause } from '../shared/testing/skip';
 import { isAlive } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Connection } from '../../main/client/connection';
-import type { Processes } from '../../main/kiosk/testing/processes';
+import type { Processes } from '../harness/site';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
 import type { Response } from '../../shared/api/responses';

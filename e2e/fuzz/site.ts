@@ -1,4 +1,4 @@
-import { Processes } from '../../main/kiosk/testing/processes';
+import { Processes } from '../harness/site';
 import { MEMBERS } from './run';
 
 const OPEN_MS = 60_000;

@@ -4,7 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { ENDLESS } from './clients';
 import type { Kiosks } from './kiosks';
-import type { Links } from './links';
+import type { Links } from '../harness/connections';
 import type { Dump } from './logs';
 import type { Operator } from './operator';
 import { now } from './recorder';

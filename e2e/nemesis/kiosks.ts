@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { freePorts } from '../../scripts/ports.mjs';
 import type { KioskId } from '../../shared/ballot';
 import type { SiteFile } from '../../shared/domain/site';
-import { Clock } from './clock';
+import { Clock } from '../harness/clock';
 import type { Hosts } from './hosts';
 
 const execute = promisify(execFile);

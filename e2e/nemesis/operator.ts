@@ -3,7 +3,7 @@ import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { isSettled } from './history';
-import type { Links } from './links';
+import type { Links } from '../harness/connections';
 import type { Requester } from './requester';
 
 /** Fewest members: with less, two faults at once would stop the site. */

@@ -4,7 +4,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { Cluster, expect, sellAndDismiss, test } from '../cluster';
+import { Cluster, expect, sellAndDismiss, test } from '../harness/cluster';
 import { BUILD_MS, dist, output, RELEASE, released, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTicket as codeAt, saleSecret } from './testing/codes';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 /** The commands of a box office's day, as an operator types them at a running kiosk. */
 

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { StatusResponse } from '../../shared/commands/status';
-import { DiskSite } from './testing/disks';
-import { cast, checkBooks, sellsAt, THREE } from './testing/trade';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { cast, checkBooks, sellsAt, THREE } from '../../e2e/harness/sales';
 
 const BUSY = 30;
 /** They end by themselves if the test does not end them. */

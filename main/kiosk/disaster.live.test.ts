@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
 

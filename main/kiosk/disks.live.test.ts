@@ -4,10 +4,10 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { DiskSite } from './testing/disks';
-import { slowFile, withoutStrace } from './testing/kills';
-import { type Failure, PrivateMounts } from './testing/mounts';
-import { cast, checkBooks, keepSelling, PATIENCE, type Part, sell, sellsAt, THREE, told } from './testing/trade';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { slowFile, withoutStrace } from '../../e2e/harness/strace';
+import { type Failure, PrivateMounts } from '../../e2e/harness/mounts';
+import { cast, checkBooks, keepSelling, PATIENCE, type Part, sell, sellsAt, THREE, told } from '../../e2e/harness/sales';
 
 let site: DiskSite | null = null;
 afterEach(async () => {

@@ -8,7 +8,7 @@ import type { StatusResponse } from '../../shared/commands/status';
 import type { JournalRecord } from '../../shared/log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Scenarios of the simulator, with real kiosks: processes, sockets, files. */

@@ -6,7 +6,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 /** Members change and move while a site of real kiosks sells. */
 

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
 import { type Ballot, compareBallots } from '../../shared/ballot';
 import { skipBecause } from '../../shared/testing/skip';
-import { DiskSite } from './testing/disks';
-import { type CrashPoint, crash, killAtCall, killedAt, readSteps, recorded, type Step, TRACEABLE, withoutStrace } from './testing/kills';
-import { cast, checkBooks, keepSelling, PATIENCE, sell, sellsAt, sellUpTo, THREE } from './testing/trade';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { type CrashPoint, crash, killAtCall, killedAt, readSteps, recorded, type Step, TRACEABLE, withoutStrace } from '../../e2e/harness/strace';
+import { cast, checkBooks, keepSelling, PATIENCE, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Sales in flight at a time. */

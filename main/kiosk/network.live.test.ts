@@ -10,10 +10,10 @@ import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
 import { bundleFolder } from '../site/load';
-import { DiskSite } from './testing/disks';
-import { PrivateHosts } from './testing/hosts';
-import { Processes } from './testing/processes';
-import { sell, sellsAt, THREE } from './testing/trade';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { PrivateHosts } from '../../e2e/harness/hosts';
+import { Processes } from '../../e2e/harness/site';
+import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** Problems of real networks: names, firewalls, new addresses, and networks that start later than the kiosk. */
 

@@ -5,7 +5,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { inPrivateNamespace, PROGRAMS, Processes } from './testing/processes';
+import { inPrivateNamespace, PROGRAMS, Processes } from '../../e2e/harness/site';
 
 let site: Processes;
 beforeEach(async () => {

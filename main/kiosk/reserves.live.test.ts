@@ -6,7 +6,7 @@ import type { StatusResponse } from '../../shared/commands/status';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
 import { level } from './testing/level';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 /** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { open, rename } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site file hangs', { timeout: 60_000 }, async () => {
   const site = await Processes.make(undefined, 1, 1);

@@ -2,9 +2,9 @@ import { afterEach, expect, it, type TestContext } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { DiskSite } from './testing/disks';
-import { Lines, type Quality } from './testing/lines';
-import { cast, checkBooks, sellsAt, sellUpTo, THREE } from './testing/trade';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { Lines, type Quality } from '../../e2e/harness/slowNetwork';
+import { cast, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
 

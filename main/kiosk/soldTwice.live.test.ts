@@ -12,11 +12,11 @@ import { skipBecause } from '../../shared/testing/skip';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
-import { DiskSite, type Launch } from './testing/disks';
-import { PrivateHosts } from './testing/hosts';
-import { slowFile, withoutStrace } from './testing/kills';
-import { Processes } from './testing/processes';
-import { checkBooks, PATIENCE, sell, sellsAt, THREE } from './testing/trade';
+import { DiskSite, type Launch } from '../../e2e/harness/diskSite';
+import { PrivateHosts } from '../../e2e/harness/hosts';
+import { slowFile, withoutStrace } from '../../e2e/harness/strace';
+import { Processes } from '../../e2e/harness/site';
+import { checkBooks, PATIENCE, sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** A machine whose clock is an hour behind. */
 const LATE_CLOCK: Launch = {

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Processes } from './testing/processes';
+import { Processes } from '../../e2e/harness/site';
 
 /** Who can link with a running site, and what other users of the machine can read. */
 

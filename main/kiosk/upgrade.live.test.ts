@@ -15,7 +15,7 @@ import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type LocalizedMessage } from './testing/keptRelease';
 import { level } from './testing/level';
 import { officeDay } from './testing/officeDay';
-import { PROGRAMS, type Processes } from './testing/processes';
+import { PROGRAMS, type Processes } from '../../e2e/harness/site';
 
 /** From the kept release, with the data that it wrote, to the current sources. */
 

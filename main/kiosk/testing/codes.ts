@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { ticketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
-import type { Processes } from './processes';
+import type { Processes } from '../../../e2e/harness/site';
 
 /** The secret in the codes of a sale's tickets. Only the log has it. */
 export async function saleSecret(site: Processes, kiosk: number, requestId: string): Promise<number> {

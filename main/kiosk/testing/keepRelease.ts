@@ -13,7 +13,7 @@ import { encodeTicket, saleSecret } from './codes';
 import { keep, type LocalizedMessage } from './keptRelease';
 import { level } from './level';
 import { officeDay } from './officeDay';
-import { Processes } from './processes';
+import { Processes } from '../../../e2e/harness/site';
 import { fieldsIn, fieldsOf } from './schemaFields';
 
 const MEMBERS = [1, 2, 3];

@@ -12,7 +12,7 @@ import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
-import { Processes } from './processes';
+import { Processes } from '../../../e2e/harness/site';
 
 /** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
 

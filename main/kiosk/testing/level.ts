@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ShowResponse } from '../../../shared/commands/show';
-import type { Processes } from './processes';
+import type { Processes } from '../../../e2e/harness/site';
 
 const RETRY_MS = 50;
 const PATIENCE_MS = 60_000;

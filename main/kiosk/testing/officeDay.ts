@@ -6,7 +6,7 @@ import { parseLine } from '../../../shared/commands/commandLine';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
 import { encodeTicket, saleSecret } from './codes';
-import type { Processes } from './processes';
+import type { Processes } from '../../../e2e/harness/site';
 
 type HoldResponse = ResponseTo<HoldResult>;
 

@@ -13,7 +13,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
 import { startEndpoint } from '../../client/endpoint';
-import { PrivateMounts } from '../../kiosk/testing/mounts';
+import { PrivateMounts } from '../../../e2e/harness/mounts';
 import { createKioskCertificate } from '../../site/authority';
 import { readAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';

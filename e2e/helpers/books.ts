@@ -2,12 +2,12 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
-import type { LogEntryView } from '../shared/api/responses';
-import type { ShowResponse } from '../shared/commands/show';
-import type { Cluster } from './cluster';
+import type { LogEntryView } from '../../shared/api/responses';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { Cluster } from '../harness/cluster';
 
 const execute = promisify(execFile);
-const CLIENT = path.resolve(import.meta.dirname, '..', 'out/main/client.js');
+const CLIENT = path.resolve(import.meta.dirname, '../..', 'out/main/client.js');
 const ANSWER_BYTES = 64 * 1024 * 1024;
 
 /** A sale from the log. Amounts in cents. */

@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
-import { expect } from './cluster';
+import { expect } from '../harness/cluster';
 
 /** Checks for every screen and dialog: axe's rules, contrast in each theme, and size and distance of touch targets. */
 

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Browser, chromium, type ElectronApplication, expect, type LaunchOptions, type Page, test } from '@playwright/test';
-import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, pageFile } from '../main/window/pages';
-import type { Bridge } from '../shared/api/ipc';
+import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, pageFile } from '../../main/window/pages';
+import type { Bridge } from '../../shared/api/ipc';
 
-const FOLDER = path.resolve(import.meta.dirname, '../out/renderer');
+const FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');
 /** Chromium can't load app://kiosk, so the page has this address there. */
 const ORIGIN = 'https://kiosk';
 

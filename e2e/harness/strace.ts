@@ -4,7 +4,7 @@ import { readdir, readFile, readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import type { KioskProcess, Launch } from './disks';
+import type { KioskProcess, Launch } from './diskSite';
 
 const execute = promisify(execFile);
 

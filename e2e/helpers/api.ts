@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { Page } from '@playwright/test';
-import type { Arguments, Result, RouteName } from '../renderer/api/call';
-import { isChanging, type Request } from '../shared/api/requests';
-import type { Response } from '../shared/api/responses';
-import type { Settings } from '../shared/api/settings';
-import { AppError } from '../shared/i18n/messages';
+import type { Arguments, Result, RouteName } from '../../renderer/api/call';
+import { isChanging, type Request } from '../../shared/api/requests';
+import type { Response } from '../../shared/api/responses';
+import type { Settings } from '../../shared/api/settings';
+import { AppError } from '../../shared/i18n/messages';
 
 /** Calls a route from the page, behind the back of its screens. @throws Told if the main process refuses */
 export async function call<N extends RouteName>(page: Page, route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {

@@ -6,19 +6,19 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
-import { findEndpoint } from '../main/client/address';
-import { Connection } from '../main/client/connection';
-import { placeAtFreePorts } from '../scripts/ports.mjs';
-import { killProcess, wasKilled } from '../scripts/setup/processes.mjs';
-import { hasSandbox } from '../scripts/start/sandbox.mjs';
-import { seasonFile } from '../scripts/start/season.mjs';
-import type { Request } from '../shared/api/requests';
-import type { Response } from '../shared/api/responses';
+import { findEndpoint } from '../../main/client/address';
+import { Connection } from '../../main/client/connection';
+import { placeAtFreePorts } from '../../scripts/ports.mjs';
+import { killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
+import { hasSandbox } from '../../scripts/start/sandbox.mjs';
+import { seasonFile } from '../../scripts/start/season.mjs';
+import type { Request } from '../../shared/api/requests';
+import type { Response } from '../../shared/api/responses';
 import { pageOf } from './chromium';
 import { runInKioskThread } from './kioskThread';
 import { launch } from './launch';
 
-const ROOT = path.resolve(import.meta.dirname, '..');
+const ROOT = path.resolve(import.meta.dirname, '../..');
 const execute = promisify(execFile);
 /** Three windows may start at once on a busy machine with a cold disk cache. */
 export const START_MS = 60_000;

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, type Server, type Socket } from 'node:net';
-import { PrivateHosts } from '../main/kiosk/testing/hosts';
+import { PrivateHosts } from './hosts';
 
 const HOST = 1;
 

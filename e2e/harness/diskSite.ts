@@ -4,20 +4,20 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import type { Request } from '../../../shared/api/requests';
-import type { LogEntryView, Response } from '../../../shared/api/responses';
-import { type Ballot, compareBallots, ZERO_BALLOT } from '../../../shared/ballot';
-import type { BuyResponse } from '../../../shared/commands/buy';
-import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
-import type { ShowResponse } from '../../../shared/commands/show';
-import type { SiteFile } from '../../../shared/domain/site';
-import { findEndpoint } from '../../client/address';
-import { Connection } from '../../client/connection';
-import { highWaterMarkFolder } from '../../site/folders';
-import { scan } from '../../storage/line';
+import type { Request } from '../../shared/api/requests';
+import type { LogEntryView, Response } from '../../shared/api/responses';
+import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import type { ShowResponse } from '../../shared/commands/show';
+import type { SiteFile } from '../../shared/domain/site';
+import { findEndpoint } from '../../main/client/address';
+import { Connection } from '../../main/client/connection';
+import { highWaterMarkFolder } from '../../main/site/folders';
+import { scan } from '../../main/storage/line';
 import type { PrivateHosts } from './hosts';
 import { DISKS, type Failure, type PrivateMounts } from './mounts';
-import { type ClientRun, PROGRAMS, Processes } from './processes';
+import { type ClientRun, PROGRAMS, Processes } from './site';
 
 /** A headless kiosk as a process, with all its output. */
 export class KioskProcess {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { LogEntryView } from '../../../shared/api/responses';
-import type { StatusResponse } from '../../../shared/commands/status';
-import type { DiskSite } from './disks';
+import type { LogEntryView } from '../../shared/api/responses';
+import type { StatusResponse } from '../../shared/commands/status';
+import type { DiskSite } from './diskSite';
 
 /** Enough for an election on a busy machine. */
 export const PATIENCE = { timeout: 20_000 };

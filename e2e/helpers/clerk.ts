@@ -1,5 +1,5 @@
 import type { ElectronApplication, Page } from '@playwright/test';
-import { type Cluster, expect } from './cluster';
+import { type Cluster, expect } from '../harness/cluster';
 
 /** A clerk's actions that several tests use. */
 

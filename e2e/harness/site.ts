@@ -6,16 +6,16 @@ import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { placeAtFreePorts } from '../../../scripts/ports.mjs';
-import type { Request } from '../../../shared/api/requests';
-import type { Response } from '../../../shared/api/responses';
-import type { OkResponse } from '../../../shared/commands';
-import type { SiteFile } from '../../../shared/domain/site';
-import { findEndpoint } from '../../client/address';
-import { Connection } from '../../client/connection';
-import { DISK_SILENT_MS } from '../timing';
+import { placeAtFreePorts } from '../../scripts/ports.mjs';
+import type { Request } from '../../shared/api/requests';
+import type { Response } from '../../shared/api/responses';
+import type { OkResponse } from '../../shared/commands';
+import type { SiteFile } from '../../shared/domain/site';
+import { findEndpoint } from '../../main/client/address';
+import { Connection } from '../../main/client/connection';
+import { DISK_SILENT_MS } from '../../main/kiosk/timing';
 
-const PROGRAMS = path.resolve(import.meta.dirname, '../../../out/main');
+const PROGRAMS = path.resolve(import.meta.dirname, '../../out/main');
 const execute = promisify(execFile);
 const TRIES = 20;
 

@@ -1,13 +1,13 @@
 import path from 'node:path';
-import { highWaterMarkFolder } from '../main/site/folders';
-import { loadSite } from '../main/site/load';
-import { Store } from '../main/storage';
-import { Tickets } from '../main/tickets';
-import type { KioskId } from '../shared/ballot';
-import { COMMANDS_VERSION } from '../shared/constants';
-import { pickLocality } from '../shared/domain/site';
-import type { AppliedEntry } from '../shared/log/appliedEntry';
-import type { Founding, Value } from '../shared/log/values';
+import { highWaterMarkFolder } from '../../main/site/folders';
+import { loadSite } from '../../main/site/load';
+import { Store } from '../../main/storage';
+import { Tickets } from '../../main/tickets';
+import type { KioskId } from '../../shared/ballot';
+import { COMMANDS_VERSION } from '../../shared/constants';
+import { pickLocality } from '../../shared/domain/site';
+import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { Founding, Value } from '../../shared/log/values';
 import type { Cluster } from './cluster';
 
 /** Entries per write to the archive, as in a busy kiosk. */

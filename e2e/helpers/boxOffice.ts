@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { QUICK_QUANTITIES } from '../renderer/sell/quantity';
-import { likelyCash } from '../renderer/sell/tender';
+import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
+import { likelyCash } from '../../renderer/sell/tender';
 import { BY_HAND, type ScreenName } from './clerk';
 
 /** A clerk's actions at a window, and what the window shows. Each action waits until the screen shows its result. */
