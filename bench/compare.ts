@@ -116,8 +116,8 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
     for (const kiosk of site.nodes) {
       // Every version reads this file.
-      mkdirSync(site.dataFolder(kiosk));
-      writeFileSync(path.join(site.dataFolder(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
+      mkdirSync(site.files.data(kiosk));
+      writeFileSync(path.join(site.files.data(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
     }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
     await sellInTurns(pages, warmUpSales, serve);

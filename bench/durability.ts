@@ -20,7 +20,7 @@ export async function durability(folder: string): Promise<Row[]> {
   run('truncate', '-s', '512M', image);
   run('mkfs.ext4', '-q', '-F', image);
   const site = await Site.create(mount(image), 3);
-  run('sync', '-f', site.file);
+  run('sync', '-f', site.files.siteFile);
   const trace = (kiosk: number) => path.join(folder, `trace-${kiosk}`);
   await Promise.all(site.nodes.map((kiosk) => site.start(kiosk, { wrapper: [...STRACE, trace(kiosk)] })));
   const leader = await site.waitForLeader();
@@ -33,7 +33,7 @@ export async function durability(folder: string): Promise<Row[]> {
 
   const acknowledged = await sellUntilCut(site, leader, () => copyFileSync(image, copy));
   const restarted = new Site(mount(copy), site.nodes);
-  const journals = site.nodes.map((kiosk) => readRequestIds(restarted.dataFolder(kiosk)));
+  const journals = site.nodes.map((kiosk) => readRequestIds(restarted.files.data(kiosk)));
   const onMajority = acknowledged.filter((id) => journals.filter((ids) => ids.has(id)).length >= 2).length;
   await Promise.all(site.nodes.map((kiosk) => restarted.start(kiosk)));
   const sold = await restarted.countSoldTickets();

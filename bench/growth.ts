@@ -57,7 +57,7 @@ export async function growth(folder: string, { count, passes }: Options): Promis
 
 /** Asks the kiosk for its status every few ms during the work. The slowest response shows how long its event loop was blocked. */
 async function watchPauses<T>(site: Site, work: () => Promise<T>): Promise<{ result: T; pauseMs: number }> {
-  const connection = await site.connect(KIOSK);
+  const connection = await site.files.connect(KIOSK);
   let pauseMs = 0;
   let done = false;
   const watching = (async () => {

@@ -1,48 +1,35 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { findEndpoint } from '../main/client/address';
-import { Connection } from '../main/client/connection';
-import { placeAtFreePorts } from '../scripts/ports.mjs';
-import type { Request } from '../shared/api/requests';
+import { Site as SiteFiles } from '../e2e/harness/site';
+import type { Connection } from '../main/client/connection';
 import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
-import { run, waitFor } from './system';
+import { waitFor } from './system';
 
 /** An event has at most a million tickets, so clients buy from two in turns. */
 const EVENTS = ['cup', 'league'];
 
 /** The kiosks of one site on this machine. Each is the Electron app with its window open. */
 export class Site implements Cluster {
+  readonly files: SiteFiles;
   private readonly apps = new Map<number, App>();
   private requests = 0;
 
   /** Uses a folder that `create` has filled. @param checkout a built checkout of the app */
   constructor(
-    private readonly folder: string,
+    folder: string,
     readonly nodes: readonly number[],
     private readonly checkout = ROOT,
-  ) {}
+  ) {
+    this.files = new SiteFiles(folder, path.join(checkout, 'out/main'));
+  }
 
   /** Creates the files of a site with this many kiosks. It starts none of them. */
   static async create(folder: string, kiosks: number, checkout = ROOT): Promise<Site> {
-    const site = new Site(
-      folder,
-      Array.from({ length: kiosks }, (_, index) => index + 1),
-      checkout,
-    );
-    const args = ['--site', 'bench', '--kiosks', `${kiosks}`, '--members', `${kiosks}`];
-    const events = EVENTS.flatMap((event) => ['--event', `${event}=1000000:1200`]);
-    run(process.execPath, path.join(checkout, 'out/main/site.js'), 'create', path.dirname(site.file), ...args, ...events);
-    await placeAtFreePorts(site.file);
+    const nodes = Array.from({ length: kiosks }, (_, index) => index + 1);
+    const site = new Site(folder, nodes, checkout);
+    await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events: EVENTS.map((event) => `${event}=1000000:1200`) });
     return site;
-  }
-
-  get file(): string {
-    return path.join(this.folder, 'site', 'site.json');
-  }
-
-  dataFolder(kiosk: number): string {
-    return path.join(this.folder, `k${kiosk}`);
   }
 
   program(kiosk: number): App {
@@ -51,7 +38,7 @@ export class Site implements Cluster {
 
   /** Starts a kiosk, and resolves when it responds to clients. Its window may still be loading. */
   async launch(kiosk: number, options: LaunchOptions = {}): Promise<App> {
-    const app = await App.launch([this.checkout, `${kiosk}`, '--site', this.file, '--data', this.dataFolder(kiosk)], options);
+    const app = await App.launch([this.checkout, ...this.files.kioskArgs(kiosk)], options);
     this.apps.set(kiosk, app);
     await app.waitForOutput(/^ready /m);
     return app;
@@ -66,7 +53,7 @@ export class Site implements Cluster {
 
   waitForLeader(): Promise<number> {
     return waitFor('the kiosks to agree on a leader', async () => {
-      const responses = await Promise.all(this.nodes.map((kiosk) => this.execute(kiosk, { op: 'status' })));
+      const responses = await Promise.all(this.nodes.map((kiosk) => this.files.ask(kiosk, { op: 'status' })));
       const states = responses.flatMap((response) => (response.ok && response.op === 'status' ? [response] : []));
       if (states.length < this.nodes.length) return false;
       const first = states[0]!;
@@ -78,12 +65,8 @@ export class Site implements Cluster {
     });
   }
 
-  async connect(kiosk: number): Promise<Connection> {
-    return Connection.open(await findEndpoint(this.dataFolder(kiosk)));
-  }
-
   async openClient(kiosk: number): Promise<Client> {
-    const connection = await this.connect(kiosk);
+    const connection = await this.files.connect(kiosk);
     return {
       sell: async () => {
         this.requests += 1;
@@ -96,22 +79,17 @@ export class Site implements Cluster {
   }
 
   async countSoldTickets(): Promise<number> {
-    const response = await this.execute(await this.waitForLeader(), { op: 'show', last: 1 });
+    const response = await this.files.ask(await this.waitForLeader(), { op: 'show', last: 1 });
     return response.ok && response.op === 'show' ? response.state.events.reduce((total, { sold }) => total + sold, 0) : 0;
   }
 
   /** @throws Error unless the kiosk has printed exactly this many PDF files */
   assertPrinted(kiosk: number, sales: number): void {
-    const files = readdirSync(path.join(this.dataFolder(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
+    const files = readdirSync(path.join(this.files.data(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
     if (files.length !== sales) throw new Error(`kiosk ${kiosk} made ${sales} sales, but printed ${files.length} files`);
   }
 
   async kill(): Promise<void> {
     await Promise.all([...this.apps.values()].map((app) => app.kill()));
-  }
-
-  private async execute(kiosk: number, request: Request) {
-    const connection = await this.connect(kiosk);
-    return connection.execute(request).finally(() => connection.close());
   }
 }

@@ -150,7 +150,7 @@ export async function frames(folder: string, { seconds }: Options): Promise<Row[
 /** Measures a fast scroll through a log of `count` entries. The page's work per frame must allow 60 frames per second. */
 export async function scroll(folder: string, { count, seconds }: Options): Promise<Row[]> {
   const site = await Site.create(folder, 1);
-  await writeSeason({ site: site.file, dataFolder: (kiosk) => site.dataFolder(kiosk) }, KIOSK, count);
+  await writeSeason(site.files, KIOSK, count);
   const page = await Page.open(site, KIOSK);
   await page.tap('nav button', 'Log');
   await page.waitFor('.log-row');

@@ -4,7 +4,7 @@ import { likelyCash } from '../renderer/sell/tender';
 import { call } from './helpers/api';
 import { auditLog, wholeLog } from './helpers/books';
 import {
-  type AppError,
+  type ShownSale,
   type Clerk,
   closeFinished,
   closeShift,
@@ -37,7 +37,7 @@ import {
   typeSale,
 } from './helpers/boxOffice';
 import { type Cluster, result, test } from './harness/cluster';
-import { pdfsIn, readPages, scannedFrom } from './helpers/paper';
+import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
 
 /**
  * A whole evening of a box office in three windows, with many things going wrong. The test keeps its own record of each drawer. At
@@ -62,7 +62,7 @@ const MATCH: Priced = { id: 'match', name: 'match', prices: { Adult: 1_250 } };
 const CONCERT: Priced = { id: 'concert', name: 'Concert', prices: { Adult: 2_000 } };
 const CUP: Priced = { id: 'cup', name: 'City cup', prices: { Adult: 1_800, Child: 750, Guest: 0 } };
 
-interface Sold extends AppError {
+interface Sold extends ShownSale {
   readonly kiosk: KioskId;
   readonly order: Order;
 }
@@ -160,13 +160,13 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('a kiosk dies between the commit and the print: its tickets are offered again, as originals', async () => {
     const order = { lines: [line(CUP, 'Adult', 1), line(CUP, 'Child', 2)], pay: 'cash', given: 4_000 } as const;
     await fillCart(page(3), order);
-    const told = day.book(3, order, await touchSell(page(3)));
+    const shown = day.book(3, order, await touchSell(page(3)));
     await day.crash(3);
     await expect(page(3).getByTestId('open-sales')).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/, {
       timeout: SLOW_MS,
     });
     const open = await look(page(3));
-    await printOpen(page(3), open, told.sale);
+    await printOpen(page(3), open, shown.sale);
     await open.getByRole('button', { name: 'Close' }).click();
     await readAnswers(page(3));
   });
@@ -322,7 +322,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
 
   await test.step('the gate: a ticket lets one in, its second scan says where the first was, a voided one nobody', async () => {
     const [copy] = (await pdfsIn(day.folder(3))).filter((file) => file.includes(`-sale-${reprinted}-`));
-    const code = await scannedFrom(copy!, `${cluster.folder}/scanner`);
+    const code = await scanFirstCode(copy!, `${cluster.folder}/scanner`);
     await go(page(3), 'Gate');
     await expect(await scan(page(3), code)).toContainText('Checked in');
     await picture(3, 'gate');
@@ -330,7 +330,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const second = await scan(page(1), code);
     await expect(second).toContainText('Already used');
     await expect(second).toContainText(`at kiosk 3 by ${CLERKS[3].name}`);
-    await expect(await scan(page(1), await scannedFrom(voidedPaper, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
+    await expect(await scan(page(1), await scanFirstCode(voidedPaper, `${cluster.folder}/scanner`))).toContainText('Refunded ticket');
   });
 
   await test.step('each drawer is counted and closed with a Z report', async () => {
@@ -412,18 +412,18 @@ class Day {
   constructor(private readonly cluster: Cluster) {}
 
   folder(kiosk: KioskId): string {
-    return `${this.cluster.dataFolder(kiosk)}/tickets`;
+    return `${this.cluster.data(kiosk)}/tickets`;
   }
 
   /** Records a sale and its cash, after checking what the screen showed. */
-  book(kiosk: KioskId, order: Order, told: AppError): Sold {
+  book(kiosk: KioskId, order: Order, shown: ShownSale): Sold {
     const total = totalOf(order);
     const count = order.lines.reduce((sum, { n }) => sum + n, 0);
-    expect(told).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
-    expect(told.tickets).toHaveLength(count);
-    const sold = { ...told, kiosk, order };
+    expect(shown).toMatchObject({ total, change: order.given === undefined ? 0 : order.given - total });
+    expect(shown.tickets).toHaveLength(count);
+    const sold = { ...shown, kiosk, order };
     this.sold.push(sold);
-    if (order.pay === 'cash') this.tills[kiosk].cash += (order.given ?? total) - told.change;
+    if (order.pay === 'cash') this.tills[kiosk].cash += (order.given ?? total) - shown.change;
     return sold;
   }
 

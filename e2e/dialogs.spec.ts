@@ -84,7 +84,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await put('Done');
   await look('sold');
   // If the ticket folder can't be written to, printing fails and the clerk is asked.
-  const tickets = path.join(one.dataFolder(1), 'tickets');
+  const tickets = path.join(one.data(1), 'tickets');
   await rename(tickets, `${tickets}-before`);
   await writeFile(tickets, '');
   await sell(page, 1, 'Cal Poly');

@@ -13,11 +13,12 @@ import { localized } from '../shared/i18n/messages';
 import { call } from './helpers/api';
 import { createManager } from './helpers/boxOffice';
 import { pageOf } from './harness/chromium';
-import { Cluster, expect, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
+import { Cluster, expect, killApp, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
 import { cleanInThemes, tidy } from './helpers/looks';
-import { execute, output, ROOT } from './packages/release';
-import { readPages, scannedFrom } from './helpers/paper';
+import { execute } from './packages/release';
+import { output, ROOT, runProgram } from './harness/process';
+import { readPages, scanFirstCode } from './helpers/paper';
 import { UserManager, whyNoUserManager } from './harness/userManager';
 
 /** A machine that was not set up yet, with its own home folder and a provisioning file. */
@@ -34,11 +35,9 @@ class Machine {
   static async make(): Promise<Machine> {
     const cluster = await Cluster.make(['--event', 'match=100:1200'], 2, 1);
     const target = path.join(cluster.folder, 'stick');
-    const said = await output(
-      process.execPath,
-      path.join(ROOT, 'out/main/site.js'),
+    const said = await runProgram('site',
       'provision',
-      path.dirname(cluster.site),
+      cluster.siteFolder,
       '--kiosk',
       '1',
       '--to',
@@ -86,11 +85,7 @@ class Machine {
 
   /** Kills the program, like a power cut. */
   async cut(): Promise<void> {
-    const { child } = this;
-    if (child === null || child.exitCode !== null || child.signalCode !== null) return;
-    const ended = once(child, 'exit');
-    child.kill('SIGKILL');
-    await ended;
+    if (this.child !== null) await killApp(this.child);
   }
 
   async remove(): Promise<void> {
@@ -208,7 +203,7 @@ test('the test page is printed completely, and the kiosk then uses that printer'
     const [file] = await cups.pages();
     const words = await output('pdftotext', '-raw', file!, '-');
     for (const word of ['TEST', 'e2e', 'kiosk 1', 'nothing is cut off']) expect(words).toContain(word);
-    expect(await scannedFrom(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
+    expect(await scanFirstCode(file!, info.outputPath('scan'))).toBe('quorum-kiosk test e2e kiosk 1');
     const [, width, height] = /^Page size:\s+([\d.]+) x ([\d.]+) pts/m.exec(await output('pdfinfo', file!))!;
     // 80 x 127 mm in points, for a printing system that rounds.
     expect([Math.abs(Number(width) - 226.8) < 1, Math.abs(Number(height) - 360) < 1]).toEqual([true, true]);
@@ -414,7 +409,7 @@ test(
       process.kill((await starts())[0]!, 'SIGKILL');
       await expect.poll(starts, { timeout: START_MS }).toHaveLength(2);
       await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200);
-      await output(process.execPath, path.join(ROOT, 'out/main/client.js'), '1', '--data', data, 'stop');
+      await runProgram('client', '1', '--data', data, 'stop');
       await expect.poll(() => systemd.property(UNIT, 'SubState'), { timeout: START_MS }).toBe('dead');
       expect(await systemd.property(UNIT, 'Result')).toBe('success');
       const metrics = async () => JSON.parse(await readFile(path.join(machine.quorumHome, 'installed.json'), 'utf8')).metrics;

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { PrivateMounts } from './harness/mounts';
+import { Namespace } from './harness/namespace';
 import { openAlone } from './helpers/clerk';
 import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
@@ -60,7 +60,7 @@ async function descendants(pid: number): Promise<number[]> {
 
 test('each ticket prints once although the print page is killed or hangs', ELECTRON, async ({ one, pause }) => {
   const { app, page } = await openAlone(one);
-  const folder = path.join(one.dataFolder(1), 'tickets');
+  const folder = path.join(one.data(1), 'tickets');
   const files = async () => (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.pdf'));
   const print = async (total: number) => {
     await sell(page, 1);
@@ -120,7 +120,7 @@ for (const [reason, options] of [
   ['the disk has become read-only', 'ro'],
 ] as const) {
   test(`a kiosk that can't start shows that ${reason}, and sells once that is repaired`, ELECTRON, async ({ one }) => {
-    const mounts = await PrivateMounts.open();
+    const mounts = await Namespace.open();
     if (typeof mounts === 'string') return test.skip(true, mounts);
     const disk = path.join(one.folder, 'disk');
     let app: App | undefined;
@@ -129,9 +129,9 @@ for (const [reason, options] of [
       await mounts.run('mount -t tmpfs -o $2 none $1', disk, options);
       const program = unpackedProgram();
       const executablePath = path.join(one.folder, 'electron');
-      const command = mounts.inside([program.executablePath]).map((word) => `'${word}'`);
+      const command = [...mounts.enter, program.executablePath].map((word) => `'${word}'`);
       await writeFile(executablePath, `#!/bin/sh\nexec ${command.join(' ')} "$@" > /dev/full\n`, { mode: 0o700 });
-      const args = [...program.args, '1', '--site', one.site, '--data', path.join(disk, 'data')];
+      const args = [...program.args, ...one.kioskArgs(1, path.join(disk, 'data'))];
       app = await launch({ executablePath, args, env: { ...process.env, TMPDIR: disk } as Record<string, string> });
       const page = await app.firstWindow();
       await expect(page.getByText(reason)).toBeVisible({ timeout: START_MS });

@@ -5,22 +5,12 @@ import path from 'node:path';
 import { freePorts } from '../scripts/ports.mjs';
 import { go } from './helpers/clerk';
 import { expect, sellAndDismiss, test } from './harness/cluster';
-import { output, ROOT } from './packages/release';
+import { runProgram } from './harness/process';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
 const SLOW_MS = 40_000;
 const NEWCOMER = 6;
-
-/** Resolves when it answers clients. */
-async function ready(child: ChildProcess): Promise<void> {
-  let said = '';
-  for await (const text of child.stdout!.setEncoding('utf8')) {
-    said += text;
-    if (/^ready \{/m.test(said)) return;
-  }
-  throw new Error(`the newcomer ended: ${said}`);
-}
 
 test('an unknown kiosk connects to the others, is listed by its name, and can be added with one click', async ({ cluster }) => {
   cluster.runHeadless(2, 3);
@@ -33,13 +23,10 @@ test('an unknown kiosk connects to the others, is listed by its name, and can be
   await expect(newcomerCard).toBeHidden();
   // Another machine, with a newer site file than the others.
   const folder = path.join(cluster.folder, 'newcomer');
-  await cp(path.dirname(cluster.site), folder, { recursive: true });
+  await cp(cluster.siteFolder, folder, { recursive: true });
   const [port] = await freePorts(1);
-  await output(process.execPath, path.join(ROOT, 'out/main/site.js'), 'add', folder, '--kiosk', String(NEWCOMER), '--port', String(port));
-  const words = [String(NEWCOMER), '--site', path.join(folder, 'site.json'), '--data', path.join(folder, 'data')];
-  const newcomer = spawn(process.execPath, [path.join(ROOT, 'out/main/kiosk.js'), ...words], { stdio: ['ignore', 'pipe', 'ignore'] });
-  try {
-    await ready(newcomer);
+  await runProgram('site', 'add', folder, '--kiosk', String(NEWCOMER), '--port', String(port));
+  await cluster.start(NEWCOMER, { args: ['--site', path.join(folder, 'site.json')] });
     await expect(newcomerCard).toContainText(`127.0.0.1:${port}`, { timeout: SLOW_MS });
     await newcomerCard.getByRole('button', { name: `Add kiosk ${NEWCOMER}` }).click();
     await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
@@ -49,8 +36,4 @@ test('an unknown kiosk connects to the others, is listed by its name, and can be
     );
     await go(page, 'Sell');
     expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
-  } finally {
-    newcomer.kill('SIGKILL');
-    if (newcomer.exitCode === null && newcomer.signalCode === null) await once(newcomer, 'exit');
-  }
 });

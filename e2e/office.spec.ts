@@ -9,7 +9,7 @@ import { call, execute, saveSettings } from './helpers/api';
 import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './helpers/clerk';
 import { expect, onlyInElectron, result, test } from './harness/cluster';
 import { cleanInThemes, tidy } from './helpers/looks';
-import { blind, coloursOf, wordsOf } from './helpers/printed';
+import { whyNoPdfTools, readColours, readText } from './helpers/paper';
 
 /** A box office at one window: first start, drawer, payment, lock, void, gate, events. */
 
@@ -144,7 +144,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
 
 const ON_PAPER = 'a printed report has the same totals in every table, the same colours in every theme, and nothing of the window';
 test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one }) => {
-  const why = blind();
+  const why = whyNoPdfTools();
   test.skip(why !== null, why ?? '');
   const { page } = await openAlone(one);
   await createManager(page, 'Maria', '4711');
@@ -152,18 +152,18 @@ test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one 
   await execute(page, { op: 'buy', items: [{ n: 2 }] });
   await go(page, 'Reports');
   const pdf = await saved(page, 'PDF', /Saved as (.+\.pdf)$/);
-  const words = await wordsOf(pdf);
+  const words = await readText(pdf);
   // Each table has the same total, in the site's currency.
   for (const part of ['Sales report', 'match, Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(words).toContain(part);
   expect(words.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // In dark or high-contrast colours the PDF is the same: those colours would not be visible on paper.
-  const byDay = await coloursOf(pdf);
+  const byDay = await readColours(pdf);
   for (const theme of ['dark', 'contrast'] as const) {
     await saveSettings(page, { theme });
     await page.reload();
     await go(page, 'Reports');
     await expect(page.getByTestId('report').locator('canvas')).toBeVisible();
-    expect(await coloursOf(await saved(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(byDay);
+    expect(await readColours(await saved(page, 'PDF', /Saved as (.+\.pdf)$/)), theme).toEqual(byDay);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
   }
   // It has nothing of the window around it.
@@ -275,7 +275,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(page.locator('.event', { hasText: 'match' })).toContainText('100 of 100 left');
 
   // The same rule applies after a failed print: a manager has to approve.
-  await writeFile(path.join(one.dataFolder(1), 'tickets'), 'no folder');
+  await writeFile(path.join(one.data(1), 'tickets'), 'no folder');
   await page.getByRole('button', { name: '2', exact: true }).click();
   await page.locator('.sell-button').click();
   const print = page.getByRole('dialog', { name: 'Print tickets' });
@@ -393,8 +393,8 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('at kiosk 1 by operator');
   await expect(verdict).toContainText('Kiosk 1 · code used_before');
   // Signed with a stolen kiosk's key: everything is valid except the sale's secret.
-  const site = await loadSite(one.site);
-  const key = await loadTicketKey(path.dirname(one.site), 1, site.ok ? site.value.uid : '');
+  const site = await loadSite(one.siteFile);
+  const key = await loadTicketKey(one.siteFolder, 1, site.ok ? site.value.uid : '');
   const read = key.ok ? verifyCode(code, key.value) : null;
   if (!key.ok || !read?.ok) throw new Error('the code of the ticket can not be read');
   await scan(ticketCode({ ...read.ticket, secret: 1 }, key.value));

@@ -27,7 +27,7 @@ async function openSite(cluster: Cluster): Promise<Page> {
 /** Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. */
 async function stallNextChange(cluster: Cluster): Promise<void> {
   await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
-  await cluster.stallAtNextAction(1, cluster.headless.slice(0, 2));
+  await cluster.stallAtNextAction(1, [2, 3]);
   await cluster.kiosk(1).app.evaluate(({ ipcMain }, channel) => {
     type Handler = (event: unknown, route: string, argument: object) => unknown;
     const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
@@ -41,7 +41,7 @@ async function stallNextChange(cluster: Cluster): Promise<void> {
 }
 
 function resume(cluster: Cluster): void {
-  for (const child of cluster.headless) child.kill('SIGCONT');
+  for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
 }
 
 /** The number of different requests in the log, apart from those of the print queue and withdrawn ones. */
@@ -205,9 +205,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'learner');
   const working = page.locator('[data-state=working]');
   await stalled(cluster, button(page, 'Add kiosk 4'), text('Members now: 1 2 3 4'), working);
-  const fourth = cluster.headless[2]!;
-  fourth.kill('SIGKILL');
-  await once(fourth, 'exit');
+  await cluster.end(4);
   await cluster.loseData(4);
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');

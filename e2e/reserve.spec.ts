@@ -3,7 +3,7 @@ import type { BuyResponse } from '../shared/commands/buy';
 import type { SiteFile } from '../shared/domain/site';
 import { ask, wholeLog } from './helpers/books';
 import {
-  type AppError,
+  type ShownSale,
   closeShift,
   createManager,
   dollars,
@@ -28,7 +28,7 @@ const tickets = (n: number): Order => ({ lines: [{ event: MATCH, category: 'Adul
 
 const test = base.extend<{ cable: Cable }>({
   cable: async ({ cluster }, use) => {
-    const { kiosks } = JSON.parse(await readFile(cluster.site, 'utf8')) as SiteFile;
+    const { kiosks } = await cluster.readSite();
     const cable = await Cable.to(kiosks[0]!.port);
     if (typeof cable === 'string') {
       base.skip(!process.env.CI, cable);
@@ -44,20 +44,20 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   cluster,
   cable,
 }) => {
-  cluster.runHeadlessOn(cable.farEnd, 2, 3);
+  for (const kiosk of [2, 3]) cluster.launch(kiosk, { wrapper: cable.farEnd });
   let { page } = await cluster.open(1);
   const bar = () => page.getByTestId('majority-bar');
-  const here: AppError[] = [];
+  const here: ShownSale[] = [];
   const there: BuyResponse[] = [];
   /** Serves a customer here while the other kiosks serve one each. */
-  const rush = async (serve: Promise<AppError>) => {
+  const rush = async (serve: Promise<ShownSale>) => {
     const others = [2, 3].map((kiosk) => {
       // Like any client, it repeats its request during an election.
       const line = `buy 2 --id rush-${kiosk}-${here.length}`;
       return expect(async () => there.push(await ask(cluster, kiosk, line))).toPass();
     });
-    const [told] = await Promise.all([serve, ...others]);
-    here.push(told);
+    const [shown] = await Promise.all([serve, ...others]);
+    here.push(shown);
   };
 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
@@ -105,7 +105,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   });
 
   await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
-    cable.mend();
+    cable.repair();
     await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
     await expect(result(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
     await (await look(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
@@ -121,7 +121,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
       expect(state.events).toMatchObject([{ sold: numbers.length, remaining: 1000 - numbers.length }]);
       const reported = log.flatMap(({ commands }) => commands.flatMap((command) => command.result.sales ?? []));
       expect(reported).toMatchObject(
-        here.slice(1).map((told) => ({ sale: told.sale, total: told.total, items: [{ tickets: told.tickets }] })),
+        here.slice(1).map((shown) => ({ sale: shown.sale, total: shown.total, items: [{ tickets: shown.tickets }] })),
       );
     }
   });

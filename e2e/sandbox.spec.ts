@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { cp, mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onlyInElectron, START_MS, test } from './harness/cluster';
-import { ROOT } from './packages/release';
+import { ROOT } from './harness/process';
 
 const TITLE = 'without user namespaces, npm start opens the demo and says once that it has no sandbox';
 
 test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluster }) => {
   // In a namespace without a mapping of user ids, a process is not root and can't create further user namespaces.
   test.skip(spawnSync('unshare', ['--user', 'true']).status !== 0, 'needs unshare --user');
-  await cp(path.dirname(cluster.site), path.join(cluster.folder, 'demo'), { recursive: true });
+  await cp(cluster.siteFolder, path.join(cluster.folder, 'demo'), { recursive: true });
   // The same start also covers a temporary folder that is too long for a socket, and a variable that editors pass on.
   const longFolder = path.join(cluster.folder, 'x'.repeat(100));
   await mkdir(longFolder);

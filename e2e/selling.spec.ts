@@ -3,7 +3,7 @@ import path from 'node:path';
 import { execute } from './helpers/api';
 import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './harness/cluster';
 import { Keys } from './helpers/keys';
-import { blind, codesOf, verified, wordsOf } from './helpers/printed';
+import { whyNoPdfTools, scanCodes, verifyCode, readText } from './helpers/paper';
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openAll([1, 2, 3]);
@@ -18,9 +18,9 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   await expect(dialog.getByRole('button', { name: 'Print' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-  const files = await readdir(path.join(cluster.dataFolder(1), 'tickets'));
+  const files = await readdir(path.join(cluster.data(1), 'tickets'));
   expect(files).toEqual([expect.stringMatching(/^match-sale-\d+\.\d+-qk-1-[0-9a-f]{16}\.pdf$/)]);
-  const pdf = await readFile(path.join(cluster.dataFolder(1), 'tickets', files[0]!), 'latin1');
+  const pdf = await readFile(path.join(cluster.data(1), 'tickets', files[0]!), 'latin1');
   expect(pdf.startsWith('%PDF-')).toBe(true);
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(2);
   // 80 x 127 mm in points.
@@ -204,10 +204,7 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
   const { app, page } = cluster.kiosk(leader);
   await page.getByRole('button', { name: '4', exact: true }).click();
   // The others are paused while the sale is in the leader's journal, so its outcome is unknown.
-  await cluster.stallAtNextAction(
-    leader,
-    others.map((id) => cluster.kiosk(id).child),
-  );
+  await cluster.stallAtNextAction(leader, others);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await expect(result(page)).toContainText('Checking');
@@ -243,7 +240,7 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
 });
 
 test('printed tickets are readable, and their code is signed by the site', async ({ cluster }) => {
-  const why = blind();
+  const why = whyNoPdfTools();
   test.skip(why !== null, why ?? '');
   cluster.runHeadless(2, 3);
   await cluster.open(1);
@@ -251,11 +248,11 @@ test('printed tickets are readable, and their code is signed by the site', async
   const page = cluster.page(1);
   await sell(page, 3, 'match');
   const dialog = page.getByRole('dialog', { name: 'Print tickets' });
-  const folder = path.join(cluster.dataFolder(1), 'tickets');
+  const folder = path.join(cluster.data(1), 'tickets');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [tickets = ''] = await readdir(folder);
-  const words = await wordsOf(path.join(folder, tickets));
+  const words = await readText(path.join(folder, tickets));
   for (const part of ['ADMIT ONE', 'Adult', '$12.00', 'operator']) expect(words).toContain(part);
   // The dialog still shows what was printed, not the next copy.
   const picture = async () => decodeURIComponent((await dialog.getByAltText('Ticket 1', { exact: true }).getAttribute('src')) ?? '');
@@ -263,14 +260,14 @@ test('printed tickets are readable, and their code is signed by the site', async
   expect(await picture()).not.toContain('COPY');
   const ofSale = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
   const expected = [1, 2, 3].map((number) => ({ ...ofSale, number }));
-  const codes = await codesOf(path.join(folder, tickets));
-  expect(await Promise.all([...codes].map((code) => verified(code, cluster.site)))).toEqual(expect.arrayContaining(expected));
+  const codes = await scanCodes(path.join(folder, tickets));
+  expect(await Promise.all([...codes].map((code) => verifyCode(code, cluster.siteFile)))).toEqual(expect.arrayContaining(expected));
   // An A4 sheet has the same codes, and says that these are copies.
   await dialog.getByLabel('Paper').selectOption({ label: 'A4' });
   await dialog.getByRole('button', { name: 'Print copies' }).click();
   await expect.poll(async () => (await readdir(folder)).filter((name) => name.endsWith('.pdf')).length).toBe(2);
   const sheet = (await readdir(folder)).find((name) => name.endsWith('.pdf') && name !== tickets)!;
-  expect(await wordsOf(path.join(folder, sheet))).toContain('COPY 1');
+  expect(await readText(path.join(folder, sheet))).toContain('COPY 1');
   expect(await picture()).toContain('COPY 1');
   // A receipt also has one original.
   await dialog.getByLabel('Paper').selectOption({ label: 'Tickets' });
@@ -282,10 +279,10 @@ test('printed tickets are readable, and their code is signed by the site', async
     await expect.poll(fresh).toHaveLength(1);
     receipts.push(...(await fresh()));
   }
-  const said = await Promise.all(receipts.map((name) => wordsOf(path.join(folder, name))));
+  const said = await Promise.all(receipts.map((name) => readText(path.join(folder, name))));
   expect(said.map((text) => /COPY \d+/.exec(text)?.[0] ?? 'original')).toEqual(['original', 'COPY 1', 'COPY 2']);
   for (const text of said) expect(text).toContain('$36.00');
-  expect([...(await codesOf(path.join(folder, sheet)))].sort()).toEqual([...codes].sort());
+  expect([...(await scanCodes(path.join(folder, sheet)))].sort()).toEqual([...codes].sort());
 });
 
 test('keys work as soon as the screen is visible', async ({ cluster }) => {

@@ -39,7 +39,7 @@ async function left(page: Page, text: string) {
 }
 
 async function printedFiles(cluster: Cluster, id: number): Promise<readonly string[]> {
-  return readdir(path.join(cluster.dataFolder(id), 'tickets')).catch(() => []);
+  return readdir(path.join(cluster.data(id), 'tickets')).catch(() => []);
 }
 
 /** Earlier sales, some voided and some printed. The log knows their state. */
@@ -209,7 +209,7 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
   const first = cluster.page(1);
   await sell(first, 2);
   // A file is in the place of the ticket folder.
-  const folder = path.join(cluster.dataFolder(1), 'tickets');
+  const folder = path.join(cluster.data(1), 'tickets');
   await writeFile(folder, '');
   const print = (page: Page) => page.getByRole('dialog', { name: 'Print tickets' });
   await print(first).getByRole('button', { name: 'Print', exact: true }).click();
@@ -236,7 +236,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
   await cluster.openAll(SITE);
   await cluster.selling(...SITE);
   const first = cluster.page(1);
-  await writeFile(path.join(cluster.dataFolder(1), 'tickets'), '');
+  await writeFile(path.join(cluster.data(1), 'tickets'), '');
   await sell(first, 2);
   const print = (page: Page) => page.getByRole('dialog', { name: 'Print tickets' });
   await print(first).getByRole('button', { name: 'Print', exact: true }).click();
@@ -341,7 +341,7 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
 test('S12: a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
   await cluster.openAll(SITE);
   await cluster.selling(...SITE);
-  const journal = path.join(cluster.dataFolder(2), 'journal-000001.db');
+  const journal = path.join(cluster.data(2), 'journal-000001.db');
   await rename(journal, `${journal}.away`);
   await sellAndDismiss(cluster.page(1), 1);
   const page = cluster.page(2);

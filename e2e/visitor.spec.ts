@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { rename, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
@@ -9,7 +9,8 @@ import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
 import { execute } from './helpers/api';
 import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './harness/cluster';
 import { cleanInThemes, tidy } from './helpers/looks';
-import { output, ROOT } from './packages/release';
+import { ROOT } from './harness/process';
+import { Site } from './harness/site';
 
 /** The real `npm start`, as somebody sees it who has only read the assignment. */
 
@@ -25,19 +26,10 @@ require('node:module').syncBuiltinESMExports();`;
 const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise<Page> }>({
   desktop: ['1366x768', { option: true }],
   windowOf: async ({ desktop }, use) => {
-    const home = await mkdtemp(path.join(os.tmpdir(), 'qk-e2e-'));
+    const files = await Site.create({ name: 'demo', args: SEASON });
+    const home = files.folder;
     const site = path.join(home, 'demo');
-    await output(
-      process.execPath,
-      path.join(ROOT, 'out/main/site.js'),
-      'create',
-      site,
-      '--site=demo',
-      '--kiosks=5',
-      '--members=3',
-      ...SEASON,
-    );
-    await placeAtFreePorts(path.join(site, 'site.json'));
+    await rename(files.siteFolder, site);
     const hook = path.join(home, 'control.cjs');
     await writeFile(hook, REMOTE_CONTROL);
     const display = await startDisplay({ size: desktop });
@@ -58,7 +50,7 @@ const test = base.extend<{ desktop: string; windowOf: (kiosk: number) => Promise
     start.kill('SIGTERM');
     await ended;
     await display.stop();
-    await rm(home, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
+    await files.remove();
   },
 });
 test.skip(process.platform !== 'linux', 'it needs a virtual display');

@@ -7,7 +7,7 @@ import { type } from './helpers/boxOffice';
 import { openAlone } from './helpers/clerk';
 import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
-import { output, ROOT } from './packages/release';
+import { runProgram } from './harness/process';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];
 test.use({ site: ONE_EVENT });
@@ -119,10 +119,7 @@ test('the page loads the code of another screen when it is opened', async ({ clu
 
 /** The output of the command-line client for a line. */
 async function clientSays(cluster: Cluster, kiosk: number, line: string): Promise<string> {
-  const client = path.join(ROOT, 'out/main/client.js');
-  const args = [client, String(kiosk), '--site', cluster.site, '--data', cluster.dataFolder(kiosk), ...line.split(' ')];
-  // If it is refused, the exit status is not 0, and the text is the same.
-  const { stdout } = await promisify(execFile)(process.execPath, args).catch((ended: { stdout: string }) => ended);
+  const { stdout } = await cluster.client(kiosk, line.split(' '), { json: false });
   return stdout.trimEnd();
 }
 
@@ -147,7 +144,7 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
       }),
   );
   const second = await cluster.startAgain(leader);
-  expect(second).toEqual({ status: 1, said: expect.stringContaining('is already open with the data folder') });
+  expect(second).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
   await shown;
   await sellAndDismiss(page, 1);
 
@@ -194,7 +191,7 @@ test('exit in the console kills the process; a reloaded page connects to its kio
 
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {
   const renew = (...more: readonly string[]) =>
-    output(process.execPath, path.join(ROOT, 'out/main/site.js'), 'renew', path.dirname(cluster.site), '--kiosk', '1', ...more);
+    runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...more);
   await renew('--days', '30');
   await cluster.openAll([1, 2, 3]);
   await cluster.selling(1, 2);

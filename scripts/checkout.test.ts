@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Processes } from '../e2e/harness/site';
+import { Site } from '../e2e/harness/site';
 import { skipAllBecause } from '../shared/testing/skip';
 import { isAlive } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
@@ -43,7 +43,7 @@ describe('npm run kiosk', () => {
   skipAllBecause(process.platform === 'win32' ? 'Windows has no signals' : null);
 
   it.each(['SIGTERM', 'SIGINT'] as const)('stops the kiosk in order when npm gets %s', async (signal) => {
-    const site = await Processes.make(undefined, 1, 1);
+    const site = await Site.create({ kiosks: 1 });
     onTestFinished(() => site.remove());
     const npm = spawn('npm', ['run', '-s', 'kiosk', '--', '1', '--headless', '--site', site.siteFile, '--data', site.data(1)], {
       cwd: ROOT,

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
 import { messageSchema } from '../../shared/log/messages';
 import { malformed, SAMPLES } from './messages';
-import { fuzz } from './run';
-import { openSite } from './site';
+import { fuzz, openSite } from './run';
 
 const COUNT = 20_000;
 const SEEDS = 2 ** 31;

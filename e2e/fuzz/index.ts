@@ -1,7 +1,6 @@
 import { parseArgs } from 'node:util';
 import { endWith } from '../../main/program';
-import { type FuzzResult, fuzz, type Latencies } from './run';
-import { openSite } from './site';
+import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
 
 const HELP = `npm run fuzz -- [--count 1000000] [--seed N] [--json]
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Connection } from '../../main/client/connection';
-import type { Processes } from '../harness/site';
+import { Site } from '../harness/site';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
 import type { Response } from '../../shared/api/responses';
@@ -50,9 +50,23 @@ export interface FuzzResult {
   readonly failures: readonly string[];
 }
 
+/** Starts a site of three kiosks that sell. The caller removes it. @param programs the folder of the build */
+export async function openSite(programs?: string): Promise<Site> {
+  const site = await new Site(undefined, programs).createFiles({ events: ['match=1000000:0'], kiosks: MEMBERS.length + 1 });
+  try {
+    await site.editSite((file) => ({ ...file, members: [...MEMBERS] }));
+    await site.startAll(MEMBERS);
+    for (const kiosk of MEMBERS) await site.askUntilOk(kiosk, { op: 'buy', items: [{ n: 1 }], id: `open-${kiosk}` });
+    return site;
+  } catch (error) {
+    await site.remove();
+    throw error;
+  }
+}
+
 /** Sends malformed frames and messages to the leader while all three kiosks sell. The seed decides what is sent, but not the timing. */
 export async function fuzz(
-  site: Processes,
+  site: Site,
   count: number,
   seed: number,
   onProgress: (sent: number) => void = () => {},
@@ -107,7 +121,7 @@ export async function fuzz(
   };
 }
 
-async function targetAt(site: Processes, kiosk: number): Promise<LinkOptions> {
+async function targetAt(site: Site, kiosk: number): Promise<LinkOptions> {
   const file = JSON.parse(await readFile(site.siteFile, 'utf8')) as { site: string; uid: string; kiosks: { id: number; port: number }[] };
   const bundle = await loadBundle(site.siteFolder, ROGUE, file.uid);
   if (!bundle.ok) throw new Error(bundle.message);
@@ -144,7 +158,7 @@ class Sender {
   constructor(
     private readonly target: LinkOptions,
     private readonly random: Random,
-    private readonly site: Processes,
+    private readonly site: Site,
     private readonly victim: number,
   ) {}
 
@@ -200,7 +214,7 @@ class Seller {
   private readonly done: Promise<number[]>;
 
   constructor(
-    site: Processes,
+    site: Site,
     private readonly kiosk: number,
     private readonly failures: string[],
   ) {
@@ -212,7 +226,7 @@ class Seller {
     return this.done;
   }
 
-  private async sell(site: Processes): Promise<number[]> {
+  private async sell(site: Site): Promise<number[]> {
     const times: number[] = [];
     const connection: Connection = await site.connect(this.kiosk);
     for (let number = 1; !this.over; number += 1) {

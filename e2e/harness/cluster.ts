@@ -1,25 +1,16 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import os from 'node:os';
-import path from 'node:path';
-import { promisify } from 'node:util';
 import { test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
-import { findEndpoint } from '../../main/client/address';
-import { Connection } from '../../main/client/connection';
-import { placeAtFreePorts } from '../../scripts/ports.mjs';
 import { killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { hasSandbox } from '../../scripts/start/sandbox.mjs';
 import { seasonFile } from '../../scripts/start/season.mjs';
-import type { Request } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
 import { pageOf } from './chromium';
 import { runInKioskThread } from './kioskThread';
 import { launch } from './launch';
+import { ROOT, TestProcess } from './process';
+import { removeFolder, Site } from './site';
 
-const ROOT = path.resolve(import.meta.dirname, '../..');
-const execute = promisify(execFile);
 /** Three windows may start at once on a busy machine with a cold disk cache. */
 export const START_MS = 60_000;
 
@@ -45,34 +36,17 @@ export interface KioskWindow {
   readonly child: ChildProcess;
 }
 
-/** A site of kiosks with windows. It has its own folder and ports, and is deleted after the test. */
-export class Cluster {
+/** A site whose kiosks can also run with their windows, under the control of Playwright. */
+export class Cluster extends Site {
   private readonly windows = new Map<number, KioskWindow>();
-  readonly headless: ChildProcess[] = [];
 
-  private constructor(
-    readonly folder: string,
-    readonly site: string,
-    private readonly program: Program,
-  ) {}
+  private constructor(private readonly electron: Program) {
+    super();
+  }
 
-  static async make(options: readonly string[], kiosks = 5, members = 3, program = unpackedProgram()): Promise<Cluster> {
-    const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-e2e-'));
-    const args = [
-      path.join(ROOT, 'out/main/site.js'),
-      'create',
-      path.join(folder, 'site'),
-      '--site',
-      'e2e',
-      '--kiosks',
-      String(kiosks),
-      '--members',
-      String(members),
-    ];
-    await execute(process.execPath, [...args, ...options]);
-    const cluster = new Cluster(folder, path.join(folder, 'site', 'site.json'), program);
-    await placeAtFreePorts(cluster.site);
-    return cluster;
+  /** @param args arguments for `site create` that define the events */
+  static make(args: readonly string[], kiosks = 5, members = 3, program = unpackedProgram()): Promise<Cluster> {
+    return new Cluster(program).createFiles({ name: 'e2e', args, kiosks, members });
   }
 
   kiosk(id: number): KioskWindow {
@@ -83,27 +57,13 @@ export class Cluster {
     return this.kiosk(id).page;
   }
 
-  dataFolder(id: number): string {
-    return path.join(this.folder, `kiosk-${id}`);
-  }
-
   /** Opens a kiosk's window. Resolves when its page exists. */
   async open(id: number): Promise<KioskWindow> {
-    const { executablePath, args, sandbox } = this.program;
+    const { executablePath, args, sandbox } = this.electron;
     const app = await launch({
       executablePath,
       chromiumSandbox: sandbox,
-      args: [
-        '--lang=en-US',
-        '--window-width=1280',
-        '--window-height=800',
-        ...args,
-        String(id),
-        '--site',
-        this.site,
-        '--data',
-        this.dataFolder(id),
-      ],
+      args: ['--lang=en-US', '--window-width=1280', '--window-height=800', ...args, ...this.kioskArgs(id)],
       // A killed Chromium leaves temporary files. They are deleted with the test's folder.
       env: { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: this.folder } as Record<string, string>,
     });
@@ -120,29 +80,15 @@ export class Cluster {
 
   /** Starts kiosks that only have to vote. Without a window they start much faster. */
   runHeadless(...ids: number[]): void {
-    this.runHeadlessOn([], ...ids);
+    for (const id of ids) this.launch(id);
   }
 
-  /** @param host the beginning of a command line that runs on another host */
-  runHeadlessOn(host: readonly string[], ...ids: number[]): void {
-    const [program, ...words] = [...host, process.execPath];
-    for (const id of ids) {
-      const args = [path.join(ROOT, 'out/main/kiosk.js'), String(id), '--site', this.site, '--data', this.dataFolder(id)];
-      this.headless.push(spawn(program!, [...words, ...args], { stdio: 'ignore' }));
-    }
-  }
-
-  /** Starts a kiosk that is already open. Resolves when the new process has ended. */
-  async startAgain(id: number): Promise<{ readonly status: number | null; readonly said: string }> {
-    const { executablePath, args, sandbox } = this.program;
-    const words = [...args, String(id), '--site', this.site, '--data', this.dataFolder(id), ...(sandbox ? [] : ['--no-sandbox'])];
-    const child = spawn(executablePath, words, { env: { ...process.env, TMPDIR: this.folder }, stdio: ['ignore', 'ignore', 'pipe'] });
-    let said = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      said += text;
-    });
-    const [status] = (await once(child, 'close')) as [number | null];
-    return { status, said };
+  /** Starts the app for a kiosk whose window is open already. Resolves when the new process has ended. */
+  async startAgain(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
+    const { executablePath, args, sandbox } = this.electron;
+    const command = [executablePath, ...args, ...this.kioskArgs(id), ...(sandbox ? [] : ['--no-sandbox'])];
+    const second = new TestProcess(command, { env: { ...process.env, TMPDIR: this.folder } });
+    return { status: await second.ended, stderr: second.stderr };
   }
 
   async openAll(ids: readonly number[]): Promise<void> {
@@ -169,26 +115,21 @@ export class Cluster {
 
   /** Deletes the data of a closed kiosk. Its Chromium may still be writing, so this waits. */
   async loseData(id: number): Promise<void> {
-    await remove(this.dataFolder(id));
-  }
-
-  /** Makes a request as the operator, as the command-line client does. */
-  async ask(id: number, request: Request): Promise<Response> {
-    const connection = await Connection.open(await findEndpoint(this.dataFolder(id)));
-    return connection.execute(request).finally(() => connection.close());
+    await removeFolder(this.data(id));
   }
 
   /** Pauses or continues a kiosk's process. On Windows it skips the rest of the test. */
-  signal(id: number, signal: 'SIGSTOP' | 'SIGCONT'): void {
+  override signal(id: number, signal: NodeJS.Signals): void {
     base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');
-    this.kiosk(id).app.process().kill(signal);
+    if (this.windows.has(id)) this.kiosk(id).child.kill(signal);
+    else super.signal(id, signal);
   }
 
   /**
-   * Pauses these processes when a kiosk has saved its next action and is about to send it. If they were paused earlier, the kiosk might
+   * Pauses the other kiosks when a kiosk has saved its next action and is about to send it. If they were paused earlier, the kiosk might
    * notice in time and refuse the action.
    */
-  async stallAtNextAction(id: number, others: readonly ChildProcess[]): Promise<void> {
+  async stallAtNextAction(id: number, others: readonly number[]): Promise<void> {
     base.skip(process.platform === 'win32', 'Windows has no signal that pauses a process');
     await runInKioskThread(
       this.kiosk(id).app,
@@ -202,7 +143,7 @@ export class Cluster {
           for (const pid of pids) process.kill(pid, 'SIGSTOP');
         };
       },
-      others.map(({ pid }) => pid!),
+      others.map((other) => this.windows.get(other)?.child.pid ?? this.process(other).pid),
     );
   }
 
@@ -217,23 +158,18 @@ export class Cluster {
     for (const id of ids) await expect(this.page(id).getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   }
 
-  async remove(): Promise<void> {
-    await Promise.all(
-      // The driver's data about a program disappear with it.
-      [...[...this.windows.values()].map(({ child }) => child), ...this.headless].map(async (child) => {
-        if (child.exitCode !== null || child.signalCode !== null) return;
-        const ended = once(child, 'exit');
-        killProcess(child);
-        await ended;
-      }),
-    );
-    await remove(this.folder);
+  override async remove(): Promise<void> {
+    await Promise.all([...this.windows.values()].map(({ child }) => killApp(child)));
+    await super.remove();
   }
 }
 
-/** Chromium's other processes end a little later and still write until then. */
-function remove(folder: string): Promise<void> {
-  return rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
+/** Kills an app that Playwright has started, unless it has ended already. */
+export async function killApp(child: ChildProcess): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  const ended = once(child, 'exit');
+  killProcess(child);
+  await ended;
 }
 
 /** A whole season, for pictures and for screens that scroll. */

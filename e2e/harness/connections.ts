@@ -1,18 +1,17 @@
-import { findEndpoint } from '../../main/client/address';
-import { Connection } from '../../main/client/connection';
+import type { Connection } from '../../main/client/connection';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
-import type { KioskId } from '../../shared/ballot';
+import type { Site } from './site';
 
-/** One connection to each kiosk's local socket. It is opened again after the kiosk has restarted. */
-export class Links {
-  private readonly opened = new Map<KioskId, Promise<Connection | null>>();
+/** Keeps one connection to each kiosk's local socket, and opens a new one after the kiosk has restarted. */
+export class Connections {
+  private readonly opened = new Map<number, Promise<Connection | null>>();
 
-  constructor(private readonly dataOf: (kiosk: KioskId) => string) {}
+  constructor(private readonly site: Pick<Site, 'connect'>) {}
 
-  /** The kiosk's answer; `unreachable` if it is not running, so that nothing was sent. */
-  async ask(kiosk: KioskId, request: Request): Promise<Response> {
-    const connection = await this.connection(kiosk);
+  /** Returns the kiosk's response. If the kiosk is not running, nothing is sent, and the response has the reason `unreachable`. */
+  async ask(kiosk: number, request: Request): Promise<Response> {
+    const connection = await this.connect(kiosk);
     if (connection === null) return { ok: false, op: request.op, reason: 'unreachable', message: `no process of kiosk ${kiosk} answers` };
     return connection.execute(request);
   }
@@ -22,19 +21,12 @@ export class Links {
     this.opened.clear();
   }
 
-  private async connection(kiosk: KioskId): Promise<Connection | null> {
-    const opened = this.opened.get(kiosk) ?? this.open(kiosk);
+  private async connect(kiosk: number): Promise<Connection | null> {
+    const opened = this.opened.get(kiosk) ?? this.site.connect(kiosk).catch(() => null);
+    this.opened.set(kiosk, opened);
     const connection = await opened;
     if (connection !== null && !connection.closed) return connection;
     if (this.opened.get(kiosk) === opened) this.opened.delete(kiosk);
-    return connection === null ? null : this.connection(kiosk);
-  }
-
-  private open(kiosk: KioskId): Promise<Connection | null> {
-    const opened = findEndpoint(this.dataOf(kiosk))
-      .then(Connection.open)
-      .catch(() => null);
-    this.opened.set(kiosk, opened);
-    return opened;
+    return connection === null ? null : this.connect(kiosk);
   }
 }

@@ -1,83 +1,17 @@
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { createInterface } from 'node:readline';
-import type { Readable } from 'node:stream';
 import type { Request } from '../../shared/api/requests';
 import type { LogEntryView, Response } from '../../shared/api/responses';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { ShowResponse } from '../../shared/commands/show';
-import type { SiteFile } from '../../shared/domain/site';
-import { findEndpoint } from '../../main/client/address';
-import { Connection } from '../../main/client/connection';
 import { highWaterMarkFolder } from '../../main/site/folders';
 import { scan } from '../../main/storage/line';
-import type { PrivateHosts } from './hosts';
-import { DISKS, type Failure, type PrivateMounts } from './mounts';
-import { type ClientRun, PROGRAMS, Processes } from './site';
-
-/** A headless kiosk as a process, with all its output. */
-export class KioskProcess {
-  readonly lines: string[] = [];
-  private readonly listeners = new Set<() => void>();
-  /** Resolves with the exit status or signal, after the last line. */
-  readonly ended: Promise<number | string>;
-  private isOver = false;
-
-  constructor(private readonly child: ChildProcessByStdio<null, Readable, Readable>) {
-    for (const stream of [child.stdout, child.stderr]) {
-      createInterface({ input: stream }).on('line', (line) => {
-        this.lines.push(line);
-        this.tell();
-      });
-    }
-    this.ended = once(child, 'close').then(([status, signal]) => {
-      this.isOver = true;
-      this.tell();
-      return (status as number | null) ?? (signal as string);
-    });
-  }
-
-  get over(): boolean {
-    return this.isOver;
-  }
-
-  get pid(): number {
-    return this.child.pid!;
-  }
-
-  /** Resolves with the first matching line; null if the process ends without one. */
-  async said(pattern: RegExp): Promise<string | null> {
-    for (;;) {
-      const line = this.lines.find((candidate) => pattern.test(candidate));
-      if (line !== undefined) return line;
-      if (this.isOver) return null;
-      await new Promise<void>((resolve) => this.listeners.add(resolve));
-    }
-  }
-
-  async end(signal: NodeJS.Signals): Promise<number | string> {
-    this.child.kill(signal);
-    return this.ended;
-  }
-
-  private tell(): void {
-    for (const listener of this.listeners) listener();
-    this.listeners.clear();
-  }
-}
-
-/** How to start a kiosk's process. */
-export interface Launch {
-  /** A command that runs the kiosk. */
-  readonly wrapper?: readonly string[];
-  readonly environment?: Readonly<Record<string, string>>;
-  /** More arguments of the kiosk. */
-  readonly more?: readonly string[];
-}
+import { Connections } from './connections';
+import { DISKS, type Failure } from './disks';
+import type { Namespace } from './namespace';
+import { Site } from './site';
 
 /** The parts of the journal's format that contain promises. */
 interface JournalDocument {
@@ -86,38 +20,27 @@ interface JournalDocument {
 }
 
 /** Kiosks whose disks can fail, and a record of the sales that they acknowledged. */
-export class DiskSite {
+export class DiskSite extends Site {
   /** The acknowledged tickets by request id. */
   readonly sold = new Map<string, readonly number[]>();
   /** Requests with an unknown outcome. */
   readonly unknown = new Set<string>();
-  private readonly kiosks = new Map<number, KioskProcess>();
-  private readonly connections = new Map<number, Connection>();
+  private readonly connections = new Connections(this);
   private counter = 0;
   /** The kiosk whose disk is frozen. */
   private frozen: number | null = null;
 
-  private constructor(
-    private readonly site: Processes,
-    private readonly mounts: PrivateMounts | null,
-  ) {}
-
-  /** @param mounts where the data folders are; null: in the open */
-  static async make(mounts: PrivateMounts | null, members = 3): Promise<DiskSite> {
-    return new DiskSite(await Processes.make(['match=100000:1200'], members, members), mounts);
+  private constructor(private readonly mounts: Namespace | null) {
+    super();
+    if (mounts !== null) this.wrapper = () => mounts.enter;
   }
 
-  /** Sets each kiosk's address to its own host. Call it before the first start. */
-  async place(hosts: Pick<PrivateHosts, 'address'>): Promise<void> {
-    await this.site.editSite((site) => ({ ...site, kiosks: site.kiosks.map((spec) => ({ ...spec, host: hosts.address(spec.id) })) }));
-  }
-
-  data(kiosk: number): string {
-    return this.site.data(kiosk);
-  }
-
-  kiosk(kiosk: number): KioskProcess {
-    return this.kiosks.get(kiosk)!;
+  /**
+   * Creates a site whose kiosks are all members.
+   * @param mounts the namespace in which the kiosks run and their disks are mounted. The site closes it when it is removed.
+   */
+  static make(kiosks = 3, mounts: Namespace | null = null): Promise<DiskSite> {
+    return new DiskSite(mounts).createFiles({ events: ['match=100000:1200'], kiosks, members: kiosks });
   }
 
   /** Puts a kiosk's data folder on a disk that can fail. Returns why that is impossible here, or null. */
@@ -147,50 +70,13 @@ export class DiskSite {
   }
 
   /** Mounts the folder again. The kiosk must not be running. */
-  async mendDisk(kiosk: number, failure: Failure): Promise<void> {
-    await this.mounts!.run(DISKS[failure].mend, this.backing(kiosk), this.data(kiosk));
+  async repairDisk(kiosk: number, failure: Failure): Promise<void> {
+    await this.mounts!.run(DISKS[failure].repair, this.backing(kiosk), this.data(kiosk));
   }
 
-  /** Starts a kiosk's process. Does not wait until it is ready. */
-  launch(kiosk: number, { wrapper = [], environment = {}, more = [] }: Launch = {}): KioskProcess {
-    const program = [process.execPath, path.join(PROGRAMS, 'kiosk.js'), String(kiosk), '--headless'];
-    const command = [...wrapper, ...program, '--site', this.site.siteFile, '--data', this.data(kiosk), ...more];
-    const [file, ...args] = this.mounts === null ? command : this.mounts.inside(command);
-    const child = spawn(file!, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...environment } });
-    const started = new KioskProcess(child);
-    this.kiosks.set(kiosk, started);
-    return started;
-  }
-
-  /** Starts a kiosk and waits until it is ready. */
-  async start(kiosk: number, launch: Launch = {}): Promise<KioskProcess> {
-    const started = this.launch(kiosk, launch);
-    if ((await started.said(/^ready \{/)) === null) throw new Error(`kiosk ${kiosk} did not start: ${started.lines.join('\n')}`);
-    return started;
-  }
-
-  /** Runs the command-line client. */
-  client(kiosk: number, ...command: readonly string[]): Promise<ClientRun> {
-    return this.site.program('client', [String(kiosk), '--site', this.site.siteFile, '--data', this.seen(kiosk), '--json', ...command]);
-  }
-
-  /** Runs a tool of the operator. */
-  program(name: string, ...args: readonly string[]): Promise<ClientRun> {
-    return this.site.program(name, [...args, '--site', this.site.siteFile]);
-  }
-
-  /** Sends a request to the kiosk's local socket. If the kiosk is unreachable, the answer says so. */
-  async ask(kiosk: number, request: Request): Promise<Response> {
-    let connection = this.connections.get(kiosk);
-    if (connection === undefined || connection.closed) {
-      try {
-        connection = await Connection.open(await findEndpoint(this.seen(kiosk)));
-      } catch (error) {
-        return { ok: false, op: request.op, reason: 'unreachable', message: (error as Error).message };
-      }
-      this.connections.set(kiosk, connection);
-    }
-    return connection.execute(request);
+  /** Sends a request over a connection that stays open. If the kiosk is not running, the response has the reason `unreachable`. */
+  override ask(kiosk: number, request: Request): Promise<Response> {
+    return this.connections.ask(kiosk, request);
   }
 
   /** Buys one ticket and records the outcome. */
@@ -228,17 +114,17 @@ export class DiskSite {
 
   /** Ends a kiosk, and deletes its data and the recorded sales. */
   async forget(kiosk: number): Promise<void> {
-    await this.kiosk(kiosk).end('SIGKILL');
+    await this.end(kiosk);
     await rm(this.data(kiosk), { recursive: true, force: true });
-    const { uid } = JSON.parse(await readFile(this.site.siteFile, 'utf8')) as SiteFile;
+    const { uid } = await this.readSite();
     await rm(path.join(highWaterMarkFolder(), `sales-${uid}`), { force: true });
     this.sold.clear();
     this.unknown.clear();
   }
 
   /** Saves a stopped kiosk's folder and the recorded sales. The returned function restores them. */
-  async keep(kiosk: number): Promise<() => Promise<void>> {
-    const copy = path.join(this.site.folder, `kept-${kiosk}`);
+  async save(kiosk: number): Promise<() => Promise<void>> {
+    const copy = path.join(this.folder, `saved-${kiosk}`);
     await cp(this.data(kiosk), copy, { recursive: true, filter: (file) => !file.endsWith('.sock') });
     const { incarnation } = JSON.parse(await readFile(path.join(copy, 'journal.exists'), 'utf8')) as { incarnation: string };
     const highWaterMark = path.join(highWaterMarkFolder(), incarnation);
@@ -247,7 +133,7 @@ export class DiskSite {
     return async () => {
       for (const name of await readdir(this.data(kiosk))) await rm(path.join(this.data(kiosk), name), { recursive: true });
       await cp(copy, this.data(kiosk), { recursive: true });
-      // Otherwise the kiosk would notice.
+      // Otherwise the kiosk would notice that its data were rolled back.
       await writeFile(highWaterMark, marked);
       this.sold.clear();
       for (const [id, tickets] of sold) this.sold.set(id, tickets);
@@ -269,20 +155,20 @@ export class DiskSite {
     return highest;
   }
 
-  async remove(): Promise<void> {
-    for (const connection of this.connections.values()) connection.close();
-    // Even a kill does not end a process that waits for a frozen disk.
+  override async remove(): Promise<void> {
+    this.connections.close();
+    // Even SIGKILL does not end a process that waits for a frozen disk.
     await this.thawDisk();
-    await Promise.all([...this.kiosks.values()].map((kiosk) => (kiosk.over ? null : kiosk.end('SIGKILL'))));
+    await this.killAll();
     await this.mounts?.close();
-    await this.site.remove();
+    await super.remove();
+  }
+
+  protected override dataForClients(kiosk: number): string {
+    return this.mounts?.fromOutside(this.data(kiosk)) ?? this.data(kiosk);
   }
 
   private backing(kiosk: number): string {
-    return path.join(this.site.folder, `disk-${kiosk}`);
-  }
-
-  private seen(kiosk: number): string {
-    return this.mounts === null ? this.data(kiosk) : this.mounts.seen(this.data(kiosk));
+    return path.join(this.folder, `disk-${kiosk}`);
   }
 }

@@ -1,102 +1,99 @@
-import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import type { Readable, Writable } from 'node:stream';
-import { promisify } from 'node:util';
+import { Namespace } from './namespace';
+import type { Command } from './process';
 
-const execute = promisify(execFile);
-const NETWORK = '10.77.0';
+/** The key of the switch among the hosts. No kiosk has this id. */
+const SWITCH = 0;
 
-type Holder = ChildProcessByStdio<Writable, Readable, null>;
+/**
+ * A simulated machine for each kiosk, with its own address, firewall and mounts. The network device of host N is called `cableN`. It is
+ * plugged into a switch that has no connection to the real network.
+ */
+export class Hosts {
+  private subnet = '10.77.0';
 
-/** A host for each kiosk, in its own network namespace. All are connected by a switch, and end with this process. */
-export class PrivateHosts {
-  private constructor(
-    private readonly hub: Holder,
-    private readonly hosts: ReadonlyMap<number, Holder>,
-    private network = NETWORK,
-  ) {}
+  private constructor(private readonly namespaces: ReadonlyMap<number, Namespace>) {}
 
-  /** The hosts, or why they are impossible here. */
-  static async open(kiosks: readonly number[]): Promise<PrivateHosts | string> {
-    if (process.platform !== 'linux') return 'needs Linux: it makes hosts in network namespaces';
-    if (process.getuid?.() !== 0) return 'needs root: it makes hosts in network namespaces';
-    const [hub, ...holders] = await Promise.all([hold(), ...kiosks.map(hold)]);
-    const hosts = new PrivateHosts(hub, new Map(kiosks.map((kiosk, index) => [kiosk, holders[index]!])));
+  /** Returns a host for each of these ids, or the reason why this machine can't create them. */
+  static async open(ids: readonly number[]): Promise<Hosts | string> {
+    const namespaces = new Map<number, Namespace>();
+    const hosts = new Hosts(namespaces);
     try {
-      await within(hub, 'ip', 'link', 'add', 'br0', 'type', 'bridge');
-      await within(hub, 'ip', 'link', 'set', 'br0', 'up');
-      for (const [kiosk, host] of hosts.hosts) {
-        const [cable, socket] = [`cable${kiosk}`, `port${kiosk}`];
-        await within(hub, 'ip', 'link', 'add', socket, 'type', 'veth', 'peer', 'name', cable, 'netns', String(host.pid));
-        await within(hub, 'ip', 'link', 'set', socket, 'master', 'br0', 'up');
-        await within(host, 'ip', 'link', 'set', 'lo', 'up');
-        await within(host, 'ip', 'link', 'set', cable, 'up');
+      for (const id of [SWITCH, ...ids]) {
+        const namespace = await Namespace.open({ network: true });
+        if (typeof namespace === 'string') throw new Error(namespace);
+        namespaces.set(id, namespace);
       }
-      await hosts.number(NETWORK);
+      await hosts.run(SWITCH, 'ip link add br0 type bridge; ip link set br0 up');
+      for (const id of ids) {
+        const cable = `ip link add port${id} type veth peer name cable${id} netns ${namespaces.get(id)!.pid}`;
+        await hosts.run(SWITCH, `${cable}; ip link set port${id} master br0 up`);
+        await hosts.run(id, `ip link set lo up; ip link set cable${id} up`);
+      }
+      await hosts.renumber(hosts.subnet);
       return hosts;
     } catch (error) {
       await hosts.close();
-      return `needs hosts in network namespaces, which can't be made here: ${(error as Error).message}`;
+      return `can't create hosts: ${(error as Error).message}`;
     }
   }
 
-  address(kiosk: number): string {
-    return `${this.network}.${kiosk}`;
+  address(id: number): string {
+    return `${this.subnet}.${id}`;
   }
 
-  /** Replaces the address of every host. */
-  async number(network: string): Promise<void> {
-    this.network = network;
-    for (const [kiosk, host] of this.hosts) {
-      const device = ['dev', `cable${kiosk}`];
-      await within(host, 'ip', 'addr', 'flush', ...device);
-      await within(host, 'ip', 'addr', 'add', `${this.address(kiosk)}/24`, ...device);
-      await within(host, 'ip', 'route', 'add', 'default', ...device);
+  /** Returns the beginning of a command that runs on a host. */
+  on(id: number): Command {
+    return this.namespaces.get(id)!.enter;
+  }
+
+  /** Runs a shell script on a host. @throws Error if one of its commands fails */
+  run(id: number, script: string): Promise<void> {
+    return this.namespaces.get(id)!.run(script);
+  }
+
+  /** Moves every host to another subnet, for example `10.77.1`. */
+  async renumber(subnet: string): Promise<void> {
+    this.subnet = subnet;
+    for (const id of [...this.namespaces.keys()].filter((other) => other !== SWITCH)) {
+      const device = `dev cable${id}`;
+      await this.run(id, `ip addr flush ${device}; ip addr add ${this.address(id)}/24 ${device}; ip route add default ${device}`);
     }
   }
 
-  /** Runs a command on the kiosk's host. */
-  async run(kiosk: number, command: string): Promise<void> {
-    await within(this.hosts.get(kiosk)!, ...command.split(' '));
+  unplug(id: number): Promise<void> {
+    return this.run(SWITCH, `ip link set port${id} down`);
   }
 
-  /** The beginning of a command line that runs on the kiosk's host. */
-  on(kiosk: number): readonly string[] {
-    return entering(this.hosts.get(kiosk)!);
+  plugIn(id: number): Promise<void> {
+    return this.run(SWITCH, `ip link set port${id} up`);
   }
 
-  /** Disconnects the kiosk's host. */
-  async cut(kiosk: number): Promise<void> {
-    await within(this.hub, 'ip', 'link', 'set', `port${kiosk}`, 'down');
+  /**
+   * Makes a host's firewall drop packets, and returns a function that undoes this.
+   * @param rule a chain and a match of iptables, for example `INPUT -p udp`
+   */
+  async drop(id: number, rule: string): Promise<() => Promise<void>> {
+    await this.run(id, `iptables -w -A ${rule} -j DROP`);
+    return () => this.run(id, `iptables -w -D ${rule} -j DROP`);
   }
 
-  async mend(kiosk: number): Promise<void> {
-    await within(this.hub, 'ip', 'link', 'set', `port${kiosk}`, 'up');
+  /**
+   * Opens a socket or a server on a host, and hands it to this process.
+   * @param script code for Node that opens it and passes it to `process.send` as the handle
+   */
+  async openSocket<Handle>(id: number, script: string): Promise<Handle> {
+    const [program = '', ...args] = [...this.on(id), process.execPath, '-e', script];
+    const helper = spawn(program, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+    const [, handle] = await once(helper, 'message');
+    // While the helper lives, it receives a part of the traffic.
+    helper.kill('SIGKILL');
+    await once(helper, 'exit');
+    return handle;
   }
 
   async close(): Promise<void> {
-    for (const holder of [this.hub, ...this.hosts.values()]) {
-      const closed = once(holder, 'close');
-      holder.stdin.end();
-      await closed;
-    }
+    await Promise.all([...this.namespaces.values()].map((namespace) => namespace.close()));
   }
-}
-
-/** Network and mount namespaces that exist until the process's input ends. */
-async function hold(): Promise<Holder> {
-  const holder = spawn('unshare', ['--net', '--mount', '--propagation', 'slave', 'sh', '-c', 'echo held; exec cat'], {
-    stdio: ['pipe', 'pipe', 'ignore'],
-  });
-  await Promise.race([once(holder.stdout, 'data'), once(holder, 'close')]);
-  return holder;
-}
-
-function entering({ pid }: Holder): readonly string[] {
-  return ['nsenter', `--target=${pid}`, '--net', '--mount', '--'];
-}
-
-async function within(holder: Holder, ...command: readonly string[]): Promise<void> {
-  const [program = '', ...args] = [...entering(holder), ...command];
-  await execute(program, args);
 }

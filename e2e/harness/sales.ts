@@ -4,15 +4,15 @@ import type { StatusResponse } from '../../shared/commands/status';
 import type { DiskSite } from './diskSite';
 
 /** Enough for an election on a busy machine. */
-export const PATIENCE = { timeout: 20_000 };
+export const POLL = { timeout: 20_000 };
 export const THREE = [1, 2, 3] as const;
 /** Open requests of a killed kiosk are not awaited. Their outcome is recorded as unknown. */
-const IMPATIENCE_MS = 500;
+const SHORT_TIMEOUT_MS = 500;
 
 /** Waits until the kiosk sells, with one request id. */
 export async function sellsAt(at: DiskSite, kiosk: number): Promise<void> {
   const id = at.newId();
-  await expect.poll(() => at.buy(kiosk, id), PATIENCE).toMatchObject({ ok: true });
+  await expect.poll(() => at.buy(kiosk, id), POLL).toMatchObject({ ok: true });
 }
 
 /** Sells single tickets one after another. */
@@ -30,7 +30,7 @@ export async function sellUpTo(at: DiskSite, kiosk: number, total: number, atOnc
     await Promise.all(ids.map((id) => at.buy(kiosk, id)));
     // On a busy machine some have no answer. They are repeated with the same ids.
     for (const id of ids.filter((open) => !at.sold.has(open))) {
-      await expect.poll(() => at.buy(kiosk, id), PATIENCE).toMatchObject({ ok: true });
+      await expect.poll(() => at.buy(kiosk, id), POLL).toMatchObject({ ok: true });
     }
   }
 }
@@ -38,33 +38,33 @@ export async function sellUpTo(at: DiskSite, kiosk: number, total: number, atOnc
 /** Sells tickets until `isOver`, or until the kiosk can't sell. */
 export async function keepSelling(at: DiskSite, kiosk: number, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
-    const response = await at.buy(kiosk, at.newId(), IMPATIENCE_MS);
+    const response = await at.buy(kiosk, at.newId(), SHORT_TIMEOUT_MS);
     if (!response.ok && (response.reason === 'faulty' || response.reason === 'unreachable')) return;
   }
 }
 
-export type Part = 'leader' | 'follower';
+export type Role = 'leader' | 'follower';
 
 /** The kiosk with this role, followed by the others. */
-export async function cast(at: DiskSite, kiosks: readonly number[], part: Part): Promise<readonly [number, ...number[]]> {
+export async function byRole(at: DiskSite, kiosks: readonly number[], role: Role): Promise<readonly [number, ...number[]]> {
   const { leader } = (await at.ask(kiosks[0]!, { op: 'status' })) as StatusResponse;
-  const victim = kiosks.find((kiosk) => (kiosk === leader) === (part === 'leader'))!;
+  const victim = kiosks.find((kiosk) => (kiosk === leader) === (role === 'leader'))!;
   return [victim, ...kiosks.filter((kiosk) => kiosk !== victim)];
 }
 
 /** An entry without its ballot, which may differ between kiosks. */
-export function told({ ballot: _, ...entry }: LogEntryView): Omit<LogEntryView, 'ballot'> {
+export function withoutBallot({ ballot: _, ...entry }: LogEntryView): Omit<LogEntryView, 'ballot'> {
   return entry;
 }
 
 /** Checks that the kiosks reach the same state, that no acknowledged sale is missing, and that no ticket was sold twice. */
 export async function checkBooks(at: DiskSite, kiosks: readonly number[]): Promise<readonly LogEntryView[]> {
-  for (const id of at.unknown) await expect.poll(() => at.buy(kiosks[0]!, id), PATIENCE).toMatchObject({ ok: true });
+  for (const id of at.unknown) await expect.poll(() => at.buy(kiosks[0]!, id), POLL).toMatchObject({ ok: true });
   await expect
     .poll(async () => {
       const shows = await Promise.all(kiosks.map((kiosk) => at.show(kiosk)));
       return shows.every(({ confirmed, state }) => confirmed && state.applied === shows[0]!.state.applied);
-    }, PATIENCE)
+    }, POLL)
     .toBe(true);
   const shows = await Promise.all(kiosks.map((kiosk) => at.show(kiosk)));
   expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
@@ -77,7 +77,7 @@ export async function checkBooks(at: DiskSite, kiosks: readonly number[]): Promi
     const numbers = sales.flatMap(({ result }) => result.tickets!);
     expect(new Set(numbers).size).toBe(numbers.length);
     expect(numbers.length).toBe(shows[index]!.state.events[0]!.sold);
-    expect(log.map(told)).toEqual(logs[0]!.map(told));
+    expect(log.map(withoutBallot)).toEqual(logs[0]!.map(withoutBallot));
   }
   return logs[0]!;
 }

@@ -8,7 +8,7 @@ import { COMMANDS_VERSION } from '../../shared/constants';
 import { pickLocality } from '../../shared/domain/site';
 import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import type { Founding, Value } from '../../shared/log/values';
-import type { Cluster } from './cluster';
+import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */
 const AT_ONCE = 1_000;
@@ -20,12 +20,12 @@ const BEGAN = Date.UTC(2026, 8, 1);
  * Writes the data folder of a single kiosk with this many slots, one sale each. It uses the real application and store, but without an
  * fsync for each slot, which would take most of a minute.
  */
-export async function writeSeason(cluster: Pick<Cluster, 'site' | 'dataFolder'>, kiosk: KioskId, slots: number): Promise<void> {
-  const site = await loadSite(cluster.site);
+export async function writeSeason(files: Site, kiosk: KioskId, slots: number): Promise<void> {
+  const site = await loadSite(files.siteFile);
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
   const self = kiosks.find(({ id }) => id === kiosk)!;
-  const store = await Store.open({ folder: path.resolve(cluster.dataFolder(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
+  const store = await Store.open({ folder: path.resolve(files.data(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
     const { id: _, ...address } = self;
     const founding: Founding = {

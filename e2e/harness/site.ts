@@ -1,53 +1,84 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtempSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
+import { findEndpoint } from '../../main/client/address';
+import { Connection } from '../../main/client/connection';
+import { DISK_SILENT_MS } from '../../main/kiosk/timing';
 import { placeAtFreePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
+import type { ShowResponse } from '../../shared/commands/show';
 import type { SiteFile } from '../../shared/domain/site';
-import { findEndpoint } from '../../main/client/address';
-import { Connection } from '../../main/client/connection';
-import { DISK_SILENT_MS } from '../../main/kiosk/timing';
+import type { Hosts } from './hosts';
+import { type Command, output, PROGRAMS, programCommand, TestProcess } from './process';
 
-const PROGRAMS = path.resolve(import.meta.dirname, '../../out/main');
-const execute = promisify(execFile);
-const TRIES = 20;
+const ATTEMPTS_MAX = 20;
+const CONVERGE_TIMEOUT_MS = 60_000;
+const POLL_INTERVAL_MS = 50;
 
-export type LinedResponse = Response & { readonly line: number };
-
-export interface ClientRun {
-  readonly status: number;
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly answers: readonly LinedResponse[];
+export interface SiteOptions {
+  /** The site's id. Default: `test`. */
+  readonly name?: string;
+  /** The number of kiosks in the site file. Default: 5. */
+  readonly kiosks?: number;
+  /** How many of them are members at the start. Default: 3, or all if there are fewer. */
+  readonly members?: number;
+  /** Each as `id=capacity:price`, with the price in cents. Default: `match=100:1200`. */
+  readonly events?: readonly string[];
+  /** Arguments for `site create` that replace `events`, for example `--from FILE`. */
+  readonly args?: readonly string[];
 }
 
-/** A site of headless kiosks as real processes, with its own ports and folder. */
-export class Processes {
-  private readonly kiosks = new Map<number, ChildProcess>();
-  private readonly said = new Map<number, string>();
-  /** The beginning of the command line of a kiosk: the machine that it runs on. */
-  within: (kiosk: number) => readonly string[] = () => [];
+export interface LaunchOptions {
+  /** The beginning of a command that runs the kiosk and becomes its process, such as strace. */
+  readonly wrapper?: Command;
+  /** Variables to add to the environment. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** More arguments for the kiosk. They override the usual `--site` and `--data`. */
+  readonly args?: readonly string[];
+}
 
-  private constructor(
-    readonly folder: string,
-    /** The build to run. A change takes effect at the next start. */
-    public programs: string,
+/** The result of a program that has ended. */
+export interface ProgramResult {
+  readonly status: number | string;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** The lines of standard output that are JSON objects. `line` is the number of the input line that a response belongs to. */
+  readonly responses: readonly (Response & { readonly line: number })[];
+}
+
+/**
+ * A site with a folder and ports of its own, whose kiosks run as real processes without windows. Live tests, specs, the nemesis, the fuzzer
+ * and the benchmarks all start from it. `Cluster` adds windows, and `DiskSite` adds failing disks.
+ */
+export class Site {
+  /** Returns the beginning of the command that starts a kiosk, for example to run it on another host. */
+  wrapper: (kiosk: number) => Command = () => [];
+  /** Every kiosk process that was launched, oldest first. */
+  private readonly launched: { readonly kiosk: number; readonly process: TestProcess }[] = [];
+
+  constructor(
+    readonly folder = mkdtempSync(path.join(os.tmpdir(), 'qk-site-')),
+    /** The folder of the build to run. A change takes effect at the next start. */
+    public programs = PROGRAMS,
   ) {}
 
-  static async make(events: readonly string[] = ['match=100:1200'], kiosks = 5, members = 3, programs = PROGRAMS): Promise<Processes> {
-    if (!existsSync(path.join(programs, 'kiosk.js'))) throw new Error('the programs are not built: npm test builds them');
-    const site = new Processes(await mkdtemp(path.join(os.tmpdir(), 'qk-kiosks-')), programs);
-    const args = ['create', site.siteFolder, '--site', 'test', '--kiosks', String(kiosks), '--members', String(members)];
-    await site.program('site', [...args, ...events.flatMap((event) => ['--event', event])]);
-    await placeAtFreePorts(site.siteFile);
-    return site;
+  /** Creates a site in a new temporary folder. It starts no kiosk. */
+  static create(options?: SiteOptions): Promise<Site> {
+    return new Site().createFiles(options);
+  }
+
+  /** Writes the site file and the certificates, and gives each kiosk a free port. */
+  async createFiles(options: SiteOptions = {}): Promise<this> {
+    const { name = 'test', kiosks = 5, members = Math.min(3, kiosks), events = ['match=100:1200'] } = options;
+    const { args = events.flatMap((event) => ['--event', event]) } = options;
+    const size = ['--kiosks', String(kiosks), '--members', String(members)];
+    await output(...programCommand('site', this.programs), 'create', this.siteFolder, '--site', name, ...size, ...args);
+    await placeAtFreePorts(this.siteFile);
+    return this;
   }
 
   get siteFolder(): string {
@@ -58,146 +89,141 @@ export class Processes {
     return path.join(this.siteFolder, 'site.json');
   }
 
+  /** Returns a kiosk's data folder. */
   data(kiosk: number): string {
     return path.join(this.folder, `k${kiosk}`);
   }
 
+  /** Returns the arguments that select a kiosk of this site, for the kiosk itself, its window or its client. */
+  kioskArgs(kiosk: number, data = this.data(kiosk)): readonly string[] {
+    return [String(kiosk), '--site', this.siteFile, '--data', data];
+  }
+
+  async readSite(): Promise<SiteFile> {
+    return JSON.parse(await readFile(this.siteFile, 'utf8')) as SiteFile;
+  }
+
+  /** Changes the site file, and returns its new contents. */
   async editSite(edit: (site: SiteFile) => SiteFile): Promise<SiteFile> {
-    const site = edit(JSON.parse(await readFile(this.siteFile, 'utf8')) as SiteFile);
+    const site = edit(await this.readSite());
     await writeFile(this.siteFile, JSON.stringify(site));
     return site;
   }
 
-  /** Runs a program. */
-  async program(name: string, args: readonly string[], input = ''): Promise<ClientRun> {
-    const child = spawn(process.execPath, [path.join(this.programs, `${name}.js`), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
-    const output = { stdout: '', stderr: '' };
-    for (const stream of ['stdout', 'stderr'] as const) {
-      child[stream].setEncoding('utf8').on('data', (text: string) => {
-        output[stream] += text;
-      });
-    }
-    child.stdin.end(input);
-    const [status] = (await once(child, 'close')) as [number];
-    const responses = output.stdout
-      .split('\n')
-      .filter((line) => line.startsWith('{'))
-      .map((line) => JSON.parse(line) as LinedResponse);
-    return { status, ...output, answers: responses };
+  /** Runs each kiosk on its own host from now on, and writes the hosts' addresses into the site file. */
+  async placeOn(hosts: Pick<Hosts, 'address' | 'on'>): Promise<void> {
+    this.wrapper = (kiosk) => hosts.on(kiosk);
+    await this.editSite((site) => ({ ...site, kiosks: site.kiosks.map((kiosk) => ({ ...kiosk, host: hosts.address(kiosk.id) })) }));
   }
 
-  /** Runs the command-line client with one command, or with null for the lines of `input`. */
-  client(kiosk: number, command: readonly string[] | null, { json = true, input = '' } = {}): Promise<ClientRun> {
-    const args = [String(kiosk), '--site', this.siteFile, '--data', this.data(kiosk), ...(json ? ['--json'] : []), ...(command ?? [])];
-    return this.program('client', args, input);
+  /** Starts a kiosk's process, and does not wait for it. */
+  launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
+    const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
+    // The working directory is not the checkout, as when a service or an icon starts the kiosk.
+    const started = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], { cwd: this.folder, env: { ...process.env, ...env } });
+    this.launched.push({ kiosk, process: started });
+    return started;
   }
 
-  /** Everything that a kiosk's processes wrote to standard error. */
-  words(kiosk: number): string {
-    return this.said.get(kiosk) ?? '';
+  /** Starts a kiosk, and waits until it accepts clients. @throws Error with its messages if it ends before that */
+  start(kiosk: number, options?: LaunchOptions): Promise<TestProcess> {
+    return this.launch(kiosk, options).waitUntilReady();
   }
 
-  /** Sends a request to the local socket. That is faster than a client process. */
+  async startAll(kiosks: readonly number[], options?: LaunchOptions): Promise<void> {
+    await Promise.all(kiosks.map((kiosk) => this.start(kiosk, options)));
+  }
+
+  /** Returns the latest process of a kiosk. */
+  process(kiosk: number): TestProcess {
+    return this.processesOf(kiosk).at(-1)!;
+  }
+
+  /** Returns everything that a kiosk's processes, past and present, wrote to standard error. */
+  stderr(kiosk: number): string {
+    return this.processesOf(kiosk).reduce((text, { stderr }) => text + stderr, '');
+  }
+
+  signal(kiosk: number, signal: NodeJS.Signals): void {
+    this.process(kiosk).signal(signal);
+  }
+
+  /** Ends a kiosk with a signal, by default SIGKILL. Resolves with its exit status or the name of the signal. */
+  end(kiosk: number, signal?: NodeJS.Signals): Promise<number | string> {
+    return this.process(kiosk).end(signal);
+  }
+
+  async endAll(kiosks: readonly number[], signal?: NodeJS.Signals): Promise<void> {
+    await Promise.all(kiosks.map((kiosk) => this.end(kiosk, signal)));
+  }
+
+  /** Runs one of the product's programs to its end, whatever its exit status is. */
+  async program(name: string, args: readonly string[], input = ''): Promise<ProgramResult> {
+    const child = new TestProcess([...programCommand(name, this.programs), ...args], { input });
+    const status = await child.ended;
+    const responses = child.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []));
+    return { status, stdout: child.stdout, stderr: child.stderr, responses };
+  }
+
+  /** Runs the command-line client with one command. If `command` is empty, the client reads its commands from `input`. */
+  client(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
+    return this.program('client', [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command], input);
+  }
+
+  /** Connects to a kiosk's local socket. @throws the system's error if the kiosk is not running */
+  async connect(kiosk: number): Promise<Connection> {
+    return Connection.open(await findEndpoint(this.dataForClients(kiosk)));
+  }
+
+  /** Sends one request as the operator, over a new connection. This is much faster than `client`. @throws like `connect` */
   async ask(kiosk: number, request: Request): Promise<Response> {
     const connection = await this.connect(kiosk);
-    try {
-      return await connection.execute(request);
-    } finally {
-      connection.close();
-    }
+    return connection.execute(request).finally(() => connection.close());
   }
 
-  /** Repeats a request while the kiosks choose a leader or a write is slow. @throws if it is refused */
-  async insist<A extends OkResponse>(kiosk: number, request: Request): Promise<A> {
-    for (let tries = 1; ; tries += 1) {
+  /** Like `ask`, but retries while the kiosks elect a leader or a write is slow. @throws Error if the request is refused */
+  async askUntilOk<R extends OkResponse>(kiosk: number, request: Request): Promise<R> {
+    for (let attempts = 1; ; attempts += 1) {
       const response = await this.ask(kiosk, request);
-      if (response.ok) return response as A;
-      if (tries < TRIES && response.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
-      else if (tries === TRIES || (response.reason !== 'no_majority' && response.reason !== 'timeout'))
+      if (response.ok) return response as R;
+      if (attempts < ATTEMPTS_MAX && response.said?.code === 'disk_silent') await sleep(DISK_SILENT_MS);
+      else if (attempts === ATTEMPTS_MAX || (response.reason !== 'no_majority' && response.reason !== 'timeout'))
         throw new Error(`${JSON.stringify(request)} at kiosk ${kiosk}: ${response.message}`);
     }
   }
 
-  async connect(kiosk: number): Promise<Connection> {
-    return Connection.open(await findEndpoint(this.data(kiosk)));
+  /** Waits until these kiosks have applied the same log, and returns what the first one shows. @throws Error after a minute */
+  async converge(kiosks: readonly number[]): Promise<ShowResponse> {
+    for (const deadline = performance.now() + CONVERGE_TIMEOUT_MS; ; await sleep(POLL_INTERVAL_MS)) {
+      const shows = await Promise.all(kiosks.map((kiosk) => this.askUntilOk<ShowResponse>(kiosk, { op: 'show' })));
+      const states = new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`));
+      if (states.size === 1) return shows[0]!;
+      if (performance.now() > deadline) throw new Error(`the logs differ: ${[...states].join(', ')}`);
+    }
   }
 
-  /** Sends a signal, for example SIGSTOP. */
-  signal(kiosk: number, signal: NodeJS.Signals): void {
-    this.kiosks.get(kiosk)!.kill(signal);
+  /** Kills every process that was launched and still runs. */
+  async killAll(): Promise<void> {
+    await Promise.all(this.launched.map(({ process }) => process.end()));
   }
 
-  /** Starts a kiosk; resolves with its ready line. */
-  async start(kiosk: number, data = this.data(kiosk), more: readonly string[] = []): Promise<{ kiosk: number; pid: number; port: number }> {
-    const command = [process.execPath, path.join(this.programs, 'kiosk.js'), String(kiosk), '--site', this.siteFile];
-    const [program = '', ...words] = [...this.within(kiosk), ...command, '--data', data, '--headless', ...more];
-    const child = spawn(
-      program,
-      words,
-      // Started from another folder, as by a service or an icon.
-      { stdio: ['ignore', 'pipe', 'pipe'], cwd: this.folder },
-    );
-    this.kiosks.set(kiosk, child);
-    let errors = '';
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      errors += text;
-      this.said.set(kiosk, this.words(kiosk) + text);
-    });
-    const failed = once(child, 'exit').then(([status]) => {
-      throw new Error(`kiosk ${kiosk} ended with ${String(status)}: ${errors}`);
-    });
-    failed.catch(() => undefined);
-    const [text] = (await Promise.race([once(child.stdout, 'data'), failed])) as [Buffer];
-    return JSON.parse(/^ready (\{.*\})$/m.exec(String(text))![1]!) as { kiosk: number; pid: number; port: number };
-  }
-
-  /** Starts a kiosk that must fail. Resolves with its exit status and message. */
-  async refused(kiosk: number, args: readonly string[] = []): Promise<{ status: number; stderr: string }> {
-    const { status, stderr } = await this.program('kiosk', [
-      String(kiosk),
-      '--site',
-      this.siteFile,
-      '--data',
-      this.data(kiosk),
-      '--headless',
-      ...args,
-    ]);
-    return { status, stderr };
-  }
-
-  /** Ends a kiosk by a signal. Resolves with its exit status or the signal. */
-  async end(kiosk: number, signal: NodeJS.Signals = 'SIGKILL'): Promise<number | string> {
-    const child = this.kiosks.get(kiosk)!;
-    if (child.exitCode !== null || child.signalCode !== null) return child.exitCode ?? child.signalCode!;
-    const exited = once(child, 'exit');
-    // A suspended process does not react to other signals.
-    if (signal === 'SIGKILL') child.kill('SIGCONT');
-    child.kill(signal);
-    const [status, by] = (await exited) as [number | null, string | null];
-    return status ?? by!;
-  }
-
-  /** Waits for a kiosk's process to end by itself. */
-  async gone(kiosk: number): Promise<number | string> {
-    const child = this.kiosks.get(kiosk)!;
-    if (child.exitCode !== null || child.signalCode !== null) return child.exitCode ?? child.signalCode!;
-    const [status, by] = (await once(child, 'exit')) as [number | null, string | null];
-    return status ?? by!;
-  }
-
+  /** Kills all kiosks and deletes the folder. */
   async remove(): Promise<void> {
-    await Promise.all([...this.kiosks.keys()].map((kiosk) => this.end(kiosk)));
-    await rm(this.folder, { recursive: true, force: true });
+    await this.killAll();
+    await removeFolder(this.folder);
+  }
+
+  /** Returns the path under which a client finds a kiosk's data folder. */
+  protected dataForClients(kiosk: number): string {
+    return this.data(kiosk);
+  }
+
+  private processesOf(kiosk: number): readonly TestProcess[] {
+    return this.launched.flatMap((one) => (one.kiosk === kiosk ? [one.process] : []));
   }
 }
 
-/** Runs a shell script in its own mount and process namespaces. Returns null if this is not root. */
-export async function inPrivateNamespace(script: string, args: readonly string[]): Promise<string | null> {
-  if (process.platform !== 'linux' || process.getuid?.() !== 0) return null;
-  const { stdout } = await execute('unshare', ['--mount', '--propagation', 'private', 'bash', '-eu', '-c', script, 'bash', ...args], {
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  return stdout;
+/** Deletes a folder. It retries, because the helper processes of a killed Chromium keep writing for a moment. */
+export function removeFolder(folder: string): Promise<void> {
+  return rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 }
-
-export { PROGRAMS };

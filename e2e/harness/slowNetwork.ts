@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
 import type { Socket } from 'node:dgram';
-import { once } from 'node:events';
 import os from 'node:os';
-import { PrivateHosts } from './hosts';
+import { Hosts } from './hosts';
 
 /** One direction of a kiosk's link. Without options it is like a LAN. */
-export interface Quality {
+export interface LinkQuality {
   readonly delayMs?: number;
   /** Random additional delay of each packet, up to this. */
   readonly jitterMs?: number;
@@ -31,52 +29,46 @@ const LISTEN = `
  * Hosts whose links can be slow and lossy in each direction. The kernel wraps each of their packets into a datagram to this process
  * (VXLAN), which forwards it after the delay. netem would do the same, but few kernels have it.
  */
-export class Lines {
-  private readonly ways = new Map<string, Way>();
+export class SlowNetwork {
+  private readonly queues = new Map<string, PacketQueue>();
 
   private constructor(
-    private readonly hosts: PrivateHosts,
+    private readonly hosts: Hosts,
     private readonly kiosks: readonly number[],
     private readonly socket: Socket,
   ) {
     for (const kiosk of kiosks) {
-      this.ways.set(`from ${kiosk}`, new Way((packet) => this.pass(kiosk, packet)));
-      this.ways.set(`to ${kiosk}`, new Way((packet) => this.socket.send(packet, VXLAN_PORT, hosts.address(kiosk))));
+      this.queues.set(`from ${kiosk}`, new PacketQueue((packet) => this.pass(kiosk, packet)));
+      this.queues.set(`to ${kiosk}`, new PacketQueue((packet) => this.socket.send(packet, VXLAN_PORT, hosts.address(kiosk))));
     }
     // A busy machine must not slow the network down.
     os.setPriority(-15);
-    socket.on('message', (packet, { address }) => this.way('from', Number(address.split('.')[3])).take(packet));
+    socket.on('message', (packet, { address }) => this.queue('from', Number(address.split('.')[3])).take(packet));
   }
 
   /** The links, or why they are impossible here. */
-  static async open(kiosks: readonly number[]): Promise<Lines | string> {
-    const hosts = await PrivateHosts.open([...kiosks, EXCHANGE]);
+  static async open(kiosks: readonly number[]): Promise<SlowNetwork | string> {
+    const hosts = await Hosts.open([...kiosks, EXCHANGE]);
     if (typeof hosts === 'string') return hosts;
     try {
       const exchange = hosts.address(EXCHANGE);
-      const lay = async (kiosk: number) => {
+      const connect = async (kiosk: number) => {
         const others = kiosks.filter((other) => other !== kiosk);
         for (const command of [
           `ip link add line type vxlan id 1 remote ${exchange} dstport ${VXLAN_PORT} dev cable${kiosk}`,
           // Packets have a realistic size, and checksums.
-          `ip link set line address ${hardwareOf(kiosk)} gso_max_segs 1 up`,
+          `ip link set line address ${macAddress(kiosk)} gso_max_segs 1 up`,
           'iptables -t mangle -A POSTROUTING -o line -j CHECKSUM --checksum-fill',
           `ip addr add ${addressOf(kiosk)}/24 dev line`,
           // Real links do not carry requests for hardware addresses.
-          ...others.map((other) => `ip neigh add ${addressOf(other)} lladdr ${hardwareOf(other)} dev line nud permanent`),
+          ...others.map((other) => `ip neigh add ${addressOf(other)} lladdr ${macAddress(other)} dev line nud permanent`),
           // Multicast would let the kiosks bypass the links.
           `iptables -A INPUT -i cable${kiosk} ! -s ${exchange} -j DROP`,
         ])
           await hosts.run(kiosk, command);
       };
-      await Promise.all(kiosks.map(lay));
-      const [program = '', ...words] = [...hosts.on(EXCHANGE), process.execPath, '-e', LISTEN];
-      const listener = spawn(program, words, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
-      const [, socket] = (await once(listener, 'message')) as [unknown, Socket];
-      // It would take some of the packets.
-      listener.kill('SIGKILL');
-      await once(listener, 'exit');
-      return new Lines(hosts, kiosks, socket);
+      await Promise.all(kiosks.map(connect));
+      return new SlowNetwork(hosts, kiosks, await hosts.openSocket<Socket>(EXCHANGE, LISTEN));
     } catch (error) {
       await hosts.close();
       return `needs lines between hosts, which can't be made here: ${(error as Error).message}`;
@@ -93,37 +85,37 @@ export class Lines {
   }
 
   /** Sets both directions of a kiosk's link, or one. */
-  set(kiosk: number, quality: Quality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
-    for (const direction of directions) this.way(direction, kiosk).quality = quality;
+  set(kiosk: number, quality: LinkQuality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
+    for (const direction of directions) this.queue(direction, kiosk).quality = quality;
   }
 
   /** Bytes that a kiosk has received. */
   received(kiosk: number): number {
-    return this.way('to', kiosk).passed;
+    return this.queue('to', kiosk).passed;
   }
 
   async close(): Promise<void> {
-    for (const way of this.ways.values()) way.end();
+    for (const queue of this.queues.values()) queue.end();
     this.socket.close();
     os.setPriority(0);
     await this.hosts.close();
   }
 
-  private way(direction: 'from' | 'to', kiosk: number): Way {
-    return this.ways.get(`${direction} ${kiosk}`)!;
+  private queue(direction: 'from' | 'to', kiosk: number): PacketQueue {
+    return this.queues.get(`${direction} ${kiosk}`)!;
   }
 
   /** The receivers, by hardware address: its last byte is the kiosk, and an odd first byte means all. */
   private pass(from: number, packet: Buffer): void {
     const isForAll = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
     const to = packet[VXLAN_HEADER_BYTES + 5];
-    for (const kiosk of this.kiosks) if (kiosk !== from && (isForAll || kiosk === to)) this.way('to', kiosk).take(packet);
+    for (const kiosk of this.kiosks) if (kiosk !== from && (isForAll || kiosk === to)) this.queue('to', kiosk).take(packet);
   }
 }
 
 /** Keeps the order of the packets, as TCP expects. */
-class Way {
-  quality: Quality = {};
+class PacketQueue {
+  quality: LinkQuality = {};
   passed = 0;
   private readonly packets: { readonly packet: Buffer; readonly at: number }[] = [];
   private timer: NodeJS.Timeout | null = null;
@@ -169,6 +161,6 @@ function addressOf(kiosk: number): string {
 }
 
 /** Its last byte is the kiosk. */
-function hardwareOf(kiosk: number): string {
+function macAddress(kiosk: number): string {
   return `02:00:00:00:00:${kiosk.toString(16).padStart(2, '0')}`;
 }

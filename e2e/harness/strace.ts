@@ -1,12 +1,10 @@
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
-import type { KioskProcess, Launch } from './diskSite';
-
-const execute = promisify(execFile);
+import { output, type TestProcess } from './process';
+import type { LaunchOptions } from './site';
 
 /** strace counts calls per thread, so the kiosk does all file work in one thread. */
 const ONE_DISK_THREAD = { UV_THREADPOOL_SIZE: '1' };
@@ -40,7 +38,7 @@ export interface Step {
 export async function withoutStrace(): Promise<string | null> {
   if (process.platform !== 'linux') return 'needs Linux: it kills kiosks at chosen system calls by strace';
   try {
-    await execute('strace', ['-f', '-qq', '-o', '/dev/null', 'true']);
+    await output('strace', '-f', '-qq', '-o', '/dev/null', 'true');
     return null;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT'
@@ -50,10 +48,10 @@ export async function withoutStrace(): Promise<string | null> {
 }
 
 /** A kiosk that can be killed at crash points. */
-export const TRACEABLE: Launch = { environment: ONE_DISK_THREAD };
+export const TRACEABLE: LaunchOptions = { env: ONE_DISK_THREAD };
 
 /** A kiosk that is killed at the start of its n-th such call, if it gets there. */
-export function killedAt({ call, n }: Pick<Step, 'call' | 'n'>): Launch {
+export function killedAt({ call, n }: Pick<Step, 'call' | 'n'>): LaunchOptions {
   return underStrace(['-qq', '-o', '/dev/null', '-e', `trace=${call}`, '-e', `inject=${call}:signal=KILL:when=${n}`]);
 }
 
@@ -63,20 +61,20 @@ export function killedAt({ call, n }: Pick<Step, 'call' | 'n'>): Launch {
  * @param ms how much longer
  * @param when which writes, as strace names them: `3` is only the third
  */
-export function slowFile(file: string, ms: number, when = '1+'): Launch {
+export function slowFile(file: string, ms: number, when = '1+'): LaunchOptions {
   const calls = 'write,pwrite64';
   const inject = `inject=${calls}:delay_enter=${1_000 * ms}:when=${when}`;
   return underStrace(['-qq', '-o', '/dev/null', '-P', file, '-e', `trace=${calls}`, '-e', inject]);
 }
 
 /** A kiosk whose steps are recorded in a file. */
-export function recorded(file: string): Launch {
+export function recorded(file: string): LaunchOptions {
   return underStrace(['-qq', '-y', '-o', file, '-e', `trace=${STEP_CALLS.join(',')}`]);
 }
 
 /** -D makes the kiosk our child process. --seccomp-bpf keeps all other calls fast. */
-function underStrace(args: readonly string[]): Launch {
-  return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], environment: ONE_DISK_THREAD };
+function underStrace(args: readonly string[]): LaunchOptions {
+  return { wrapper: ['strace', '-D', '-f', '--seccomp-bpf', ...args], env: ONE_DISK_THREAD };
 }
 
 /** The steps that `recorded` wrote. Of repeated calls for the same kind of file, only the first and the last. */
@@ -98,12 +96,12 @@ export async function readSteps(file: string): Promise<readonly Step[]> {
 }
 
 /** Kills a running kiosk at its n-th such call from now on. Resolves when it has ended. */
-export async function killAtCall(victim: KioskProcess, { call, n }: Pick<Step, 'call' | 'n'>): Promise<void> {
+export async function killAtCall(victim: TestProcess, { call, n }: Pick<Step, 'call' | 'n'>): Promise<void> {
   await trace(victim, call, [], `signal=KILL:when=${n}`);
 }
 
 /** Kills a kiosk at the next such crash point. Something must be sold meanwhile, so that it gets there. */
-export async function crash(victim: KioskProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
+export async function crash(victim: TestProcess, folder: string, { calls, on, at }: CrashPoint): Promise<void> {
   const files = on === 'journal' ? [await newestSegment(folder)] : await sockets(victim.pid, on);
   const inject = at === 'enter' ? `delay_enter=${TALK_US}:signal=KILL` : `delay_exit=${HOLD_US}`;
   await trace(
@@ -114,7 +112,7 @@ export async function crash(victim: KioskProcess, folder: string, { calls, on, a
   );
 }
 
-async function trace(victim: KioskProcess, calls: string, filter: readonly string[], inject: string): Promise<void> {
+async function trace(victim: TestProcess, calls: string, filter: readonly string[], inject: string): Promise<void> {
   const tracer = spawn('strace', ['-f', '-p', String(victim.pid), ...filter, '-e', `trace=${calls}`, '-e', `inject=${calls}:${inject}`], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
@@ -123,7 +121,7 @@ async function trace(victim: KioskProcess, calls: string, filter: readonly strin
   createInterface({ input: tracer.stderr }).on('line', (line) => {
     seen.push(line);
     if (!line.endsWith('(DELAYED)')) return;
-    void victim.end('SIGKILL');
+    void victim.end();
     // It would wait for the end of the delay.
     tracer.kill('SIGKILL');
   });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { output } from '../packages/release';
+import { output } from './process';
 
 const SYSTEMD = '/lib/systemd/systemd';
 const START_MS = 20_000;

@@ -6,7 +6,7 @@ import type { Response } from '../../shared/api/responses';
 import type { Settings } from '../../shared/api/settings';
 import { AppError } from '../../shared/i18n/messages';
 
-/** Calls a route from the page, behind the back of its screens. @throws Told if the main process refuses */
+/** Calls a route from the page, behind the back of its screens. @throws AppError if the main process refuses */
 export async function call<N extends RouteName>(page: Page, route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
   const reply = await page.evaluate(([name, given]) => window.kiosk.call(name, given), [route, argument] as [string, unknown]);
   if (!reply.ok) throw new AppError(reply.error);

@@ -1,14 +1,8 @@
-import { execFile } from 'node:child_process';
-import path from 'node:path';
-import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
 import type { LogEntryView } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { Cluster } from '../harness/cluster';
-
-const execute = promisify(execFile);
-const CLIENT = path.resolve(import.meta.dirname, '../..', 'out/main/client.js');
-const ANSWER_BYTES = 64 * 1024 * 1024;
+import { runProgram } from '../harness/process';
 
 /** A sale from the log. Amounts in cents. */
 export interface LoggedSale {
@@ -32,8 +26,7 @@ export interface LoggedSale {
 
 /** Gives a kiosk a command with the command-line client. Rejects if it is refused. */
 export async function ask<A>(cluster: Cluster, kiosk: number, line: string): Promise<A> {
-  const args = [CLIENT, String(kiosk), '--site', cluster.site, '--data', cluster.dataFolder(kiosk), '--json', ...line.split(' ')];
-  return JSON.parse((await execute(process.execPath, args, { maxBuffer: ANSWER_BYTES })).stdout) as A;
+  return JSON.parse(await runProgram('client', ...cluster.kioskArgs(kiosk), '--json', ...line.split(' '))) as A;
 }
 
 /** A kiosk's whole log and its last state, read with the command-line client. */

@@ -38,7 +38,7 @@ export interface Order {
 }
 
 /** A sale as the window showed it. Amounts in cents. */
-export interface AppError {
+export interface ShownSale {
   readonly sale: string;
   readonly total: number;
   readonly change: number;
@@ -189,7 +189,7 @@ export function printDialog(page: Page) {
 }
 
 /** Sells the cart. The print dialog stays open. */
-export async function touchSell(page: Page): Promise<AppError> {
+export async function touchSell(page: Page): Promise<ShownSale> {
   await page.locator('.sell-button').click();
   const approved = page.getByRole('button', { name: 'Approved: sell' });
   await expect(printDialog(page).or(approved)).toBeVisible({ timeout: SLOW_MS });
@@ -199,7 +199,7 @@ export async function touchSell(page: Page): Promise<AppError> {
 }
 
 /** The last sale on the screen. */
-async function readSold(page: Page): Promise<AppError> {
+async function readSold(page: Page): Promise<ShownSale> {
   const panel = page.getByTestId('result');
   await expect(panel).toHaveAttribute('data-state', 'sold');
   const read = await panel.evaluate((element) => {
@@ -238,11 +238,11 @@ export async function print(page: Page): Promise<void> {
 }
 
 /** Sells and prints an order. */
-export async function sellAndPrint(page: Page, order: Order): Promise<AppError> {
+export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale> {
   await fillCart(page, order);
-  const told = await touchSell(page);
+  const shown = await touchSell(page);
   await print(page);
-  return told;
+  return shown;
 }
 
 /** Runs a line in the console. Resolves with its answer. */
@@ -257,7 +257,7 @@ export async function type(page: Page, line: string): Promise<string> {
 }
 
 /** Sells with a console command. */
-export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<AppError> {
+export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
   const answer = await type(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
   const [, tickets = '', sale = '', total = ''] = /sold (.*?) -> sale ([\d.]+), total ([\d.]+)/.exec(answer) ?? [];

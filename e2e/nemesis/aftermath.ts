@@ -4,7 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { ENDLESS } from './clients';
 import type { Kiosks } from './kiosks';
-import type { Links } from '../harness/connections';
+import type { Connections } from '../harness/connections';
 import type { Dump } from './logs';
 import type { Operator } from './operator';
 import { now } from './recorder';
@@ -23,7 +23,7 @@ export interface Scene {
   readonly kiosks: Kiosks;
   readonly operator: Operator;
   readonly requester: Requester;
-  readonly links: Links;
+  readonly connections: Connections;
 }
 
 /** The state after the faults, or what is wrong with it. */
@@ -121,12 +121,12 @@ async function readLogs(scene: Scene, sequence: number, complete: (kiosk: KioskI
 }
 
 /** The log from slot 1, read by page; null if the kiosk does not have all of it in time. */
-async function readLog({ links }: Scene, kiosk: KioskId, deadline: number): Promise<readonly LogEntryView[] | null> {
+async function readLog({ connections }: Scene, kiosk: KioskId, deadline: number): Promise<readonly LogEntryView[] | null> {
   for (;;) {
     const entries: LogEntryView[] = [];
     let from: number | undefined = 1;
     while (from !== undefined) {
-      const answer = await links.ask(kiosk, { op: 'show', from });
+      const answer = await connections.ask(kiosk, { op: 'show', from });
       if (!answer.ok || answer.op !== 'show' || answer.firstSlot > 1) break;
       entries.push(...answer.log);
       from = answer.nextSlot;

@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Course, type RunOptions, type RunResult, run } from './run';
-import { findSandbox, furnish, type Sandbox } from './sandbox';
+import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 
 const HELP = `npm run nemesis -- [--runs 20] [--seconds 20] [--seed N] [--cuts 3|5 [--most N]] [--reserves] [--keep] [--report FILE]
 
@@ -115,7 +115,7 @@ async function inSandbox(sandbox: Sandbox, folder: string, { seed, course }: Pic
 
 async function single(folder: string): Promise<void> {
   const options = JSON.parse(await readFile(path.join(folder, OPTIONS_FILE), 'utf8')) as RunOptions;
-  if (options.without === null) await furnish();
+  if (options.without === null) await prepareSandbox();
   const result = await run(options);
   await writeFile(path.join(folder, RESULT_FILE), JSON.stringify(result));
 }

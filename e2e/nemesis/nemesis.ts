@@ -1,21 +1,23 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
 import type { SmallDisk } from './disk';
-import type { Direction, Hosts } from './hosts';
+import type { Hosts } from '../harness/hosts';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
-import { type Fault, type FaultKind, faultWords, type PlannedFault, type Target } from './plan';
+import { type Direction, type Fault, type FaultKind, faultWords, type PlannedFault, type Target } from './plan';
 import { now, type Recorder } from './recorder';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
+/** So slow that messages queue up, as on a bad radio link. Packets that wait longer than the latency are lost. */
+const SLOW_LINK = 'tbf rate 256kbit burst 4kb latency 400ms';
 
-/** Errors that are expected: a kiosk with a full disk can't start, and one that is not running can't be paused. */
-const TO_PROCESSES: ReadonlySet<FaultKind> = new Set(['kill', 'blackout', 'pause', 'clock', 'full-disk']);
+/** These faults must not overlap: a kiosk with a full disk can't start, and one that is not running can't be paused. */
+const PROCESS_FAULTS: ReadonlySet<FaultKind> = new Set(['kill', 'blackout', 'pause', 'clock', 'full-disk']);
 
 /** Undoes a fault. */
 type Heal = () => Promise<void>;
 
-export interface Battlefield {
+export interface NemesisDeps {
   readonly kiosks: Kiosks;
   readonly operator: Operator;
   readonly recorder: Recorder;
@@ -29,11 +31,13 @@ export class Nemesis {
   readonly done = new Map<FaultKind, number>();
   /** Faults that could not be made or undone. */
   readonly problems: string[] = [];
+  /** The kiosks whose link is slow at the moment. */
+  private readonly slowed = new Set<KioskId>();
   private turn: Promise<void> = Promise.resolve();
   /** How often the full disk stopped its kiosk. */
   faulty = 0;
 
-  constructor(private readonly field: Battlefield) {}
+  constructor(private readonly deps: NemesisDeps) {}
 
   /** Resolves when all faults are undone. */
   async run(plan: readonly PlannedFault[]): Promise<void> {
@@ -42,10 +46,10 @@ export class Nemesis {
       plan.map(async (planned) => {
         await pause(Math.max(0, planned.at - (now() - began)));
         const late = () => now() - began > planned.at + planned.lastsMs;
-        await (TO_PROCESSES.has(planned.fault.kind) ? this.inTurn(planned, late) : this.execute(planned));
+        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.inTurn(planned, late) : this.execute(planned));
       }),
     );
-    await this.field.operator.done();
+    await this.deps.operator.done();
   }
 
   /**
@@ -72,13 +76,13 @@ export class Nemesis {
     } catch (error) {
       this.problems.push(`${faultWords(fault)}: ${(error as Error).message}`);
     } finally {
-      this.field.recorder.add({ type: 'fault', what: faultWords(fault), start, end: now() });
+      this.deps.recorder.add({ type: 'fault', what: faultWords(fault), start, end: now() });
     }
   }
 
   /** Null if the fault was not possible. */
   private async inject(fault: Fault): Promise<Heal | null> {
-    const { kiosks, operator, disk } = this.field;
+    const { kiosks, operator, disk } = this.deps;
     switch (fault.kind) {
       case 'kill': {
         const kiosk = await this.resolve(fault.target);
@@ -108,7 +112,7 @@ export class Nemesis {
       case 'one-way':
       case 'loss':
       case 'slow':
-        return this.field.hosts === null ? null : this.onLinks(fault, this.field.hosts);
+        return this.deps.hosts === null ? null : this.onLinks(fault, this.deps.hosts);
     }
   }
 
@@ -128,42 +132,42 @@ export class Nemesis {
         const kiosk = await this.resolve(fault.target);
         const others = fault.others.filter((other) => other !== kiosk);
         if (others.length === 0) return null;
-        await hosts.cut(kiosk, others, fault.direction);
-        return () => hosts.mend(kiosk, others, fault.direction);
+        return hosts.drop(kiosk, matchPackets(others, fault.direction, hosts));
       }
-      case 'loss': {
-        const kiosk = await this.resolve(fault.target);
-        await hosts.lose(kiosk, fault.share);
-        return () => hosts.loseNoMore(kiosk, fault.share);
-      }
+      case 'loss':
+        return hosts.drop(await this.resolve(fault.target), `INPUT -m statistic --mode random --probability ${fault.share}`);
       case 'slow': {
         const kiosk = await this.resolve(fault.target);
-        await hosts.slow(kiosk);
-        return () => hosts.slowNoMore(kiosk);
+        // A link that is slow already stays slow until the first fault ends.
+        if (this.slowed.has(kiosk)) return null;
+        this.slowed.add(kiosk);
+        await hosts.run(kiosk, `tc qdisc add dev cable${kiosk} root ${SLOW_LINK}`);
+        return () => hosts.run(kiosk, `tc qdisc del dev cable${kiosk} root`).then(() => void this.slowed.delete(kiosk));
       }
     }
   }
 
   private async cut(side: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
-    const cuts = side.flatMap((kiosk) => directions.map((direction) => [kiosk, this.without(side), direction] as const));
-    for (const cut of cuts) await hosts.cut(...cut);
+    const heals: Heal[] = [];
+    for (const kiosk of side)
+      for (const direction of directions) heals.push(await hosts.drop(kiosk, matchPackets(this.without(side), direction, hosts)));
     return async () => {
-      for (const cut of cuts) await hosts.mend(...cut);
+      for (const heal of heals) await heal();
     };
   }
 
   /** Cuts off a minority and tells the checker: it must not sell, and the others must. */
   private async isolate(kiosks: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
-    const mend = await this.cut(kiosks, directions, hosts);
+    const heal = await this.cut(kiosks, directions, hosts);
     const start = now();
     return async () => {
-      this.field.recorder.add({ type: 'isolation', kiosks, hears: !directions.includes('in'), start, end: now() });
-      await mend();
+      this.deps.recorder.add({ type: 'isolation', kiosks, hears: !directions.includes('in'), start, end: now() });
+      await heal();
     };
   }
 
   private async fillDisk(disk: SmallDisk): Promise<Heal> {
-    const { kiosks, operator } = this.field;
+    const { kiosks, operator } = this.deps;
     await disk.fill();
     return async () => {
       const status = await operator.status(disk.kiosk);
@@ -178,10 +182,15 @@ export class Nemesis {
 
   private async resolve(target: Target): Promise<KioskId> {
     if (target !== 'leader') return target;
-    return (await this.field.operator.leader()) ?? this.field.kiosks.all[0]!;
+    return (await this.deps.operator.leader()) ?? this.deps.kiosks.all[0]!;
   }
 
   private without(kiosks: readonly KioskId[]): readonly KioskId[] {
-    return this.field.kiosks.all.filter((kiosk) => !kiosks.includes(kiosk));
+    return this.deps.kiosks.all.filter((kiosk) => !kiosks.includes(kiosk));
   }
+}
+
+/** Returns the iptables rule that matches the packets from these peers, or to them. */
+function matchPackets(peers: readonly KioskId[], direction: Direction, hosts: Hosts): string {
+  return `${direction === 'in' ? 'INPUT -s' : 'OUTPUT -d'} ${peers.map((peer) => hosts.address(peer)).join(',')}`;
 }

@@ -3,7 +3,7 @@ import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import { isSettled } from './history';
-import type { Links } from '../harness/connections';
+import type { Connections } from '../harness/connections';
 import type { Requester } from './requester';
 
 /** Fewest members: with less, two faults at once would stop the site. */
@@ -22,7 +22,7 @@ export class Operator {
 
   constructor(
     private readonly kiosks: readonly KioskId[],
-    private readonly links: Links,
+    private readonly connections: Connections,
     private readonly requester: Requester,
     private readonly random: Random,
   ) {}
@@ -35,7 +35,7 @@ export class Operator {
 
   async status(kiosk: KioskId, withinMs = STATUS_MS): Promise<StatusResponse | null> {
     const late = pause(withinMs, null);
-    const answer = await Promise.race([this.links.ask(kiosk, { op: 'status' }), late]);
+    const answer = await Promise.race([this.connections.ask(kiosk, { op: 'status' }), late]);
     return answer?.ok && answer.op === 'status' ? answer : null;
   }
 

@@ -1,6 +1,8 @@
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import type { Direction } from './hosts';
+
+/** Packets to a kiosk, or from it. */
+export type Direction = 'in' | 'out';
 
 /** The leader at that moment, or this kiosk. */
 export type Target = KioskId | 'leader';
@@ -112,7 +114,7 @@ function target(random: Random, kiosks: readonly KioskId[]): Target {
 }
 
 /**
- * Draws the faults of a run. Faults of processes, faults of links, and membership changes happen in parallel, each kind one after
+ * Draws the faults of a run. Faults of processes, faults of connections, and membership changes happen in parallel, each kind one after
  * another. The same seed on the same machine gives the same plan.
  */
 export function drawPlan(random: Random, kiosks: readonly KioskId[], means: Means, lengthMs: number): readonly PlannedFault[] {

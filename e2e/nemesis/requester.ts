@@ -1,7 +1,7 @@
 import type { Request } from '../../shared/api/requests';
 import type { KioskId } from '../../shared/ballot';
 import { type Attempt, attemptOf, type CommandCall, type ShowCall } from './history';
-import type { Links } from '../harness/connections';
+import type { Connections } from '../harness/connections';
 import { now, type Recorder } from './recorder';
 
 /** Sends the clients' requests, and records them with their answers. */
@@ -10,13 +10,13 @@ export class Requester {
   readonly problems: string[] = [];
 
   constructor(
-    private readonly links: Links,
+    private readonly connections: Connections,
     private readonly recorder: Recorder,
   ) {}
 
   async ask(client: string, kiosk: KioskId, call: CommandCall | ShowCall, timeoutMs: number, page: ShowPage = {}): Promise<Attempt> {
     const start = now();
-    const answer = await this.links.ask(kiosk, requestOf(call, timeoutMs, page));
+    const answer = await this.connections.ask(kiosk, requestOf(call, timeoutMs, page));
     if (!answer.ok && answer.reason === 'bad_request')
       this.problems.push(`kiosk ${kiosk} does not understand ${call.op}: ${answer.message}`);
     const attempt = attemptOf({ client, kiosk, start, end: now() }, call, answer);

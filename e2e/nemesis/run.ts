@@ -7,11 +7,12 @@ import { invariant } from '../../shared/invariant';
 import { aftermathOf, opened } from './aftermath';
 import { check } from './checker';
 import { CONTESTED, crowd, ENDLESS } from './clients';
-import { findClockLibrary } from '../harness/clock';
+import { Clock, findClockLibrary } from '../harness/clock';
 import { SmallDisk } from './disk';
-import { Hosts } from './hosts';
-import { Kiosks, type SitePlan } from './kiosks';
-import { Links } from '../harness/connections';
+import { Hosts } from '../harness/hosts';
+import { Site } from '../harness/site';
+import { Kiosks } from './kiosks';
+import { Connections } from '../harness/connections';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
 import { CALM_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
@@ -70,33 +71,45 @@ export interface RunResult {
 export async function run(options: RunOptions): Promise<RunResult> {
   const { folder, programs, seed, course } = options;
   const random = new Random(seed);
-  const site = siteOf(course);
-  const ids = Array.from({ length: site.size }, (_, index) => index + 1);
-  const { hosts, disk, clockLibrary, missing } = await meansOf(options, random, ids);
+  const { size, members, events } = planSite(course);
+  const ids = Array.from({ length: size }, (_, index) => index + 1);
+  const { hosts, disk, clockLibrary, missing } = await prepareEquipment(options, random, ids);
   const means: Means = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk?.kiosk ?? null };
   const trial = course.kind === 'reserves' ? reservesTrial(random, ids, means) : timedTrial(course, random, ids, means);
   await writeFile(path.join(folder, 'plan.txt'), `${trial.plan.join('\n')}\n`);
-  const kiosks = await Kiosks.make({ folder, programs, kiosks: ids, members: site.members, events: site.events, hosts, clockLibrary });
+  const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
+  const site = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
+  await site.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
+  if (hosts !== null) await site.placeOn(hosts);
+  const clocks = new Map<KioskId, Clock>();
+  if (clockLibrary !== null) for (const id of ids) clocks.set(id, await Clock.make(clockLibrary, path.join(folder, `clock-${id}`)));
+  const kiosks = new Kiosks(site, ids, clocks);
   const recorder = new Recorder(path.join(folder, 'history.jsonl'));
-  const links = new Links((kiosk) => kiosks.data(kiosk));
-  const requester = new Requester(links, recorder);
-  const operator = new Operator(ids, links, requester, new Random(random.int(0, 2 ** 31)));
+  const connections = new Connections(site);
+  const requester = new Requester(connections, recorder);
+  const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
   const nemesis = new Nemesis({ kiosks, operator, recorder, hosts, disk });
   try {
-    const stage: Stage = { kiosks, operator, requester, links, nemesis, history: recorder.history };
+    const stage: Stage = { kiosks, operator, requester, connections, nemesis, history: recorder.history };
     await kiosks.startAll();
     const open = await opened(stage);
     const { problems, figures } = open.ok ? await trial.run(stage) : { problems: [open.why], figures: null };
     const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.died].join('\n');
     return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
   } finally {
-    links.close();
+    connections.close();
     await kiosks.killAll();
     await recorder.close();
   }
 }
 
-function siteOf(course: Course): Pick<SitePlan, 'members' | 'events'> & { readonly size: number } {
+interface SitePlan {
+  readonly size: number;
+  readonly members: number;
+  readonly events: readonly { readonly event: string; readonly capacity: number; readonly priceCents: number; readonly keep?: number }[];
+}
+
+function planSite(course: Course): SitePlan {
   if (course.kind === 'reserves') return { size: 3, members: 3, events: [RESERVED, ENDLESS] };
   const events = [CONTESTED, ENDLESS];
   return course.kind === 'cuts' ? { size: course.kiosks, members: course.kiosks, events } : { size: 5, members: 3, events };
@@ -133,7 +146,7 @@ function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Rando
   };
 }
 
-interface Field {
+interface Equipment {
   readonly hosts: Hosts | null;
   readonly disk: SmallDisk | null;
   readonly clockLibrary: string | null;
@@ -141,28 +154,39 @@ interface Field {
 }
 
 /** What is possible on this machine. Cuts need a separate network. */
-async function meansOf({ course, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Field> {
+async function prepareEquipment({ course, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Equipment> {
   const clockLibrary = course.kind !== 'cuts' ? findClockLibrary() : null;
   const missing = course.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
   if (without !== null) {
     return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${without}`] };
   }
-  const hosts = await Hosts.up(kiosks).catch((error: unknown) => {
+  // The disk comes first, because a host only sees the mounts that existed when it was created.
+  let disk: SmallDisk | null = null;
+  if (course.kind !== 'cuts') {
+    const kiosk = random.pick(kiosks);
+    disk = await SmallDisk.mount(kiosk, path.join(folder, `k${kiosk}`)).catch((error: unknown) => {
+      missing.push(`a full disk: ${firstLine(error)}`);
+      return null;
+    });
+  }
+  const hosts = await openHosts(kiosks).catch((error: unknown) => {
     if (course.kind !== 'drawn') throw error;
     missing.push(`faults of the network: ${firstLine(error)}`);
-    return null;
-  });
-  if (course.kind === 'cuts') return { hosts, disk: null, clockLibrary, missing };
-  const kiosk = random.pick(kiosks);
-  const disk = await SmallDisk.mount(kiosk, path.join(folder, `k${kiosk}`)).catch((error: unknown) => {
-    missing.push(`a full disk: ${firstLine(error)}`);
     return null;
   });
   return { hosts, disk, clockLibrary, missing };
 }
 
+/** @throws Error if there are no network namespaces or no iptables */
+async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
+  const hosts = await Hosts.open(kiosks);
+  if (typeof hosts === 'string') throw new Error(hosts);
+  await hosts.run(kiosks[0]!, 'iptables -w -L -n');
+  return hosts;
+}
+
 async function plansOf(kiosks: Kiosks): Promise<readonly EventPlan[]> {
-  const { events } = await kiosks.site();
+  const { events } = await kiosks.site.readSite();
   return events.map(({ id, capacity, categories }) => ({
     id,
     capacity,

@@ -1,40 +1,35 @@
-import { execFile } from 'node:child_process';
-import { mkdir } from 'node:fs/promises';
-import { promisify } from 'node:util';
-
-const execute = promisify(execFile);
+import { output } from '../harness/process';
 
 /** Separate mounts, network and processes. The system removes them all when the first process ends, even after kill -9. */
 const UNSHARE = ['unshare', '--mount', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--propagation', 'private'];
 /** The same for users other than root, if the system allows them to make namespaces. */
 const AS_USER = ['--user', '--map-root-user'];
-/** Folders where `ip netns` and iptables keep names and locks. */
+/** The folder in which iptables keeps its lock. */
 const RUN = '/run';
 
 /** The beginning of a command that runs in new namespaces, or why that is not possible. */
 export type Sandbox = { readonly ok: true; readonly command: readonly string[] } | { readonly ok: false; readonly why: string };
 
 export async function findSandbox(): Promise<Sandbox> {
-  if (process.platform !== 'linux') return { ok: false, why: 'name spaces are had on Linux alone' };
+  if (process.platform !== 'linux') return { ok: false, why: 'only Linux has namespaces' };
   const command = process.getuid?.() === 0 ? UNSHARE : [...UNSHARE, ...AS_USER];
-  const [program = '', ...args] = command;
   try {
-    await execute(program, [...args, 'true']);
+    await output(...command, 'true');
     return { ok: true, command };
   } catch (error) {
-    return { ok: false, why: `no name spaces for this user (${firstLine(error)})` };
+    return { ok: false, why: `no namespaces for this user (${firstLine(error)})` };
   }
 }
 
 /** Call this first inside the sandbox. @throws the system's error */
-export async function furnish(): Promise<void> {
+export async function prepareSandbox(): Promise<void> {
   await mountMemory(RUN);
-  await mkdir(`${RUN}/netns`);
+  await output('ip', 'link', 'set', 'lo', 'up');
 }
 
 /** Mounts a file system in memory. @param size in the format of mount, for example 32m; default: the system's limit */
 export async function mountMemory(folder: string, size?: string): Promise<void> {
-  await execute('mount', ['-t', 'tmpfs', ...(size === undefined ? [] : ['-o', `size=${size}`]), 'tmpfs', folder]);
+  await output('mount', '-t', 'tmpfs', ...(size === undefined ? [] : ['-o', `size=${size}`]), 'tmpfs', folder);
 }
 
 /** The error message of a failed program. */

@@ -5,8 +5,10 @@ import { access, chmod, copyFile, mkdir, readdir, readFile, rm, stat, writeFile 
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { SiteFile } from '../../shared/domain/site';
-import { Machines } from './netns';
-import { BUILD_MS, dist, output, RELEASE, ROOT } from './release';
+import { Hosts } from '../harness/hosts';
+import { output, runProgram, TestProcess } from '../harness/process';
+import { withTimeout } from '../../shared/timeout';
+import { BUILD_MS, dist, RELEASE } from './release';
 import { asRoot, CLEAN_ROOT, outside, withUsers } from './root';
 import { TemporaryUser, whyNoUser } from './user';
 
@@ -24,22 +26,24 @@ type Response = Record<string, unknown> & { readonly ok: boolean };
 
 /** A site's installed package, and simulated machines for its kiosks. */
 class Installed {
-  private readonly running = new Map<number, ChildProcess>();
+  private readonly running = new Map<number, TestProcess>();
 
   private constructor(
     readonly folder: string,
     readonly user: TemporaryUser,
-    readonly machines: Machines,
+    readonly hosts: Hosts,
     private readonly display: string,
   ) {}
 
   static async make(): Promise<Installed> {
+    const hosts = await Hosts.open([1, 2, 3, 4]);
+    if (typeof hosts === 'string') throw new Error(hosts);
     const user = await TemporaryUser.make();
-    const installed = new Installed(path.join(user.home, 'operator'), user, await Machines.up(4), await user.startDisplay());
+    const installed = new Installed(path.join(user.home, 'operator'), user, hosts, await user.startDisplay());
     await installed.site('create', '--site', SITE, '--kiosks', '3', '--members', '3', '--event', 'match=100:1200');
     const file = path.join(installed.folder, 'site.json');
     const site = JSON.parse(await readFile(file, 'utf8')) as SiteFile;
-    const kiosks = site.kiosks.map((kiosk) => ({ ...kiosk, host: Machines.address(kiosk.id) }));
+    const kiosks = site.kiosks.map((kiosk) => ({ ...kiosk, host: hosts.address(kiosk.id) }));
     await writeFile(file, JSON.stringify({ ...site, kiosks }));
     // The certificates contain the addresses.
     await installed.site('renew');
@@ -47,7 +51,7 @@ class Installed {
   }
 
   async site(command: string, ...args: readonly string[]): Promise<string> {
-    return output(process.execPath, path.join(ROOT, 'out/main/site.js'), command, this.folder, ...args);
+    return runProgram('site', command, this.folder, ...args);
   }
 
   home(id: number): string {
@@ -73,62 +77,30 @@ class Installed {
 
   /** Starts the installed program as its user. Resolves once the kiosk is ready. */
   async start(id: number, ...args: readonly string[]): Promise<void> {
-    const environment = {
-      DISPLAY: this.display,
-      QUORUM_HOME: path.join(this.home(id), 'data'),
-      XDG_CONFIG_HOME: path.join(this.home(id), 'config'),
-    };
-    const [program = '', ...words] = this.machines.on(id, withUsers(this.user.command('/usr/bin/quorum-kiosk', args, environment)));
-    const child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'], env: { PATH: process.env.PATH } });
-    this.running.set(id, child);
-    let said = '';
-    await new Promise<void>((resolve, reject) => {
-      const fail = (why: string) => reject(new Error(`kiosk ${id} ${why}:\n${said.slice(-2_000)}`));
-      const timer = setTimeout(() => fail('did not get ready'), READY_MS);
-      child.once('exit', (status, signal) => fail(`ended with ${status ?? signal}`));
-      child.stderr.on('data', (data) => {
-        said += data;
-      });
-      child.stdout.on('data', (data) => {
-        said += data;
-        if (!/^ready /m.test(said)) return;
-        clearTimeout(timer);
-        resolve();
-      });
-    });
+    const command = this.command(id, '/usr/bin/quorum-kiosk', args, { DISPLAY: this.display });
+    const kiosk = new TestProcess(command, { env: { PATH: process.env.PATH } });
+    this.running.set(id, kiosk);
+    await withTimeout(kiosk.waitUntilReady(), READY_MS, `the start of kiosk ${id}`);
   }
 
   /** Runs one of the operator's programs as the kiosk's user. @returns its output */
-  async tool(id: number, ...words: readonly string[]): Promise<string> {
-    const environment = { QUORUM_HOME: path.join(this.home(id), 'data'), XDG_CONFIG_HOME: path.join(this.home(id), 'config') };
-    const [program = '', ...args] = this.machines.on(id, withUsers(this.user.command('/usr/bin/quorum-kiosk-tool', words, environment)));
-    return output('env', '-u', 'DISPLAY', program, ...args);
+  tool(id: number, ...args: readonly string[]): Promise<string> {
+    return output('env', '-u', 'DISPLAY', ...this.command(id, '/usr/bin/quorum-kiosk-tool', args));
   }
 
   async cut(id: number): Promise<void> {
-    const child = this.running.get(id)!;
-    const ended = once(child, 'exit');
-    child.kill('SIGKILL');
-    await ended;
+    await this.running.get(id)!.end();
   }
 
   /** Sends a command to the kiosk's own socket. @returns the final answer */
   async client(id: number, ...command: readonly string[]): Promise<Response> {
     const data = path.join(this.home(id), 'data', SITE, `kiosk-${id}`);
-    const args = [
-      path.join(ROOT, 'out/main/client.js'),
-      String(id),
-      '--site',
-      path.join(this.folder, 'site.json'),
-      '--data',
-      data,
-      '--json',
-    ];
+    const args = [String(id), '--site', path.join(this.folder, 'site.json'), '--data', data, '--json'];
     // Reads have no time limit of their own.
     const patience = command[0] === 'show' ? [] : ['--timeout', String(COMMAND_MS)];
     const deadline = Date.now() + COMMAND_MS;
     for (;;) {
-      const printed = await output(process.execPath, ...args, ...command, ...patience).catch(({ stdout }: { stdout: string }) => stdout);
+      const printed = await runProgram('client', ...args, ...command, ...patience).catch(({ stdout }: { stdout: string }) => stdout);
       const answer = JSON.parse(printed.trim().split('\n').at(-1) ?? '') as Response;
       // It certainly had no effect, so repeat it: on a busy machine the majority may be missing for a moment.
       const missed = answer.reason === 'no_majority' || answer.confirmed === false;
@@ -138,7 +110,13 @@ class Installed {
 
   async remove(): Promise<void> {
     await this.user.remove();
-    await this.machines.down();
+    await this.hosts.close();
+  }
+
+  /** Returns the command that runs a program on a kiosk's host, as the kiosk's user. */
+  private command(id: number, program: string, args: readonly string[], more: Readonly<Record<string, string>> = {}): readonly string[] {
+    const environment = { QUORUM_HOME: path.join(this.home(id), 'data'), XDG_CONFIG_HOME: path.join(this.home(id), 'config'), ...more };
+    return [...this.hosts.on(id), ...withUsers(this.user.command(program, args, environment))];
   }
 }
 
@@ -215,11 +193,11 @@ test('three installed kiosks of a normal user start, sell, lose one, and add a f
   expect(await site.client(1, 'buy', '4')).toMatchObject({ ok: true, remaining: 92 });
 
   // The package does not know this kiosk. Its provisioning file has the newer site file.
-  await site.site('add', '--kiosk', '4', '--host', Machines.address(4), '--port', '7404');
+  await site.site('add', '--kiosk', '4', '--host', site.hosts.address(4), '--port', '7404');
   const sticks = path.join(site.folder, 'sticks');
   const said = await site.site('provision', '--kiosk', '4', '--to', sticks);
   await site.provision(4, path.join(sticks, `${SITE}-kiosk-4.provision`), / code (\S+)/.exec(said)![1]!);
-  expect(await site.client(1, 'add_kiosk', '4', `${Machines.address(4)}:7404`)).toMatchObject({ ok: true });
+  expect(await site.client(1, 'add_kiosk', '4', `${site.hosts.address(4)}:7404`)).toMatchObject({ ok: true });
   expect(await site.client(4, 'buy', '2')).toMatchObject({ ok: true, remaining: 90 });
 
   // The operator's programs also run, without Node, a display or a checkout.

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { Cluster, expect, sellAndDismiss, test } from '../harness/cluster';
-import { BUILD_MS, dist, output, RELEASE, released, TestedCopy, UNPACKED } from './release';
+import { output, TestProcess } from '../harness/process';
+import { BUILD_MS, dist, RELEASE, released, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
 /** All fuses as they ship. If Electron adds one, decide about it here and in electron-builder.yml. */
@@ -49,24 +50,18 @@ test('the package has the app without any build files; every fuse is set', async
 
 test('the packaged program refuses to run without the sandbox, and ignores debugging options', async () => {
   const run = async (args: readonly string[], environment: Readonly<Record<string, string>>) => {
-    const child = spawn(path.join(UNPACKED, 'quorum-kiosk'), [...args, '0'], { env: { ...process.env, ...environment } });
-    let said = '';
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (data) => {
-        said += data;
-      });
-    const [status] = await once(child, 'close');
-    return { said, status };
+    const child = new TestProcess([path.join(UNPACKED, 'quorum-kiosk'), ...args, '0'], { env: { ...process.env, ...environment } });
+    return { status: await child.ended, printed: child.stdout + child.stderr };
   };
-  for (const { said, status } of [
+  for (const { printed, status } of [
     await run(['-p', '6 * 7', '--no-sandbox'], { ELECTRON_RUN_AS_NODE: '1' }),
     await run(['--inspect=0', '--no-sandbox'], {}),
     await run([], { ELECTRON_DISABLE_SANDBOX: '1', NODE_OPTIONS: '--require=/nonexistent.js' }),
   ]) {
-    expect(said).toContain("an installed kiosk does not run without Chromium's sandbox");
-    expect(said).not.toMatch(/^42$|Debugger listening|nonexistent/m);
+    expect(printed).toContain("an installed kiosk does not run without Chromium's sandbox");
+    expect(printed).not.toMatch(/^42$|Debugger listening|nonexistent/m);
     // The code cache also works with these fuses.
-    expect(said).not.toMatch(/compiled at each start/);
+    expect(printed).not.toMatch(/compiled at each start/);
     expect(status).toBe(1);
   }
 });

@@ -4,8 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { FuseV1Options, FuseVersion, flipFuses } from '@electron/fuses';
+import { ROOT } from '../harness/process';
 
-export const ROOT = path.resolve(import.meta.dirname, '../..');
 export const RELEASE = path.join(ROOT, 'release');
 export const UNPACKED = path.join(RELEASE, 'linux-unpacked');
 /** Time limit for making a package while other tests are still closing their windows. */
@@ -13,11 +13,6 @@ export const BUILD_MS = 600_000;
 const OUTPUT_MAX = 64 * 1024 * 1024;
 
 export const execute = promisify(execFile);
-
-/** Runs a program. @returns its standard output */
-export async function output(program: string, ...args: readonly string[]): Promise<string> {
-  return (await execute(program, [...args], { maxBuffer: OUTPUT_MAX })).stdout;
-}
 
 /** Runs `npm run dist -- ...`. */
 export async function dist(...args: readonly string[]): Promise<string> {

@@ -1,18 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTicket as codeAt, saleSecret } from './testing/codes';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 /** The commands of a box office's day, as an operator types them at a running kiosk. */
 
-let site: Processes;
+let site: Site;
 beforeEach(async () => {
-  site = await Processes.make(['match=100:1200', 'gala=5:3000'], 1, 1);
+  site = await Site.create({ events: ['match=100:1200', 'gala=5:3000'], kiosks: 1 });
   await site.start(1);
 });
 afterEach(() => site.remove());
 
 async function say(line: string) {
-  const { answers: responses, status } = await site.client(1, line.split(' '));
+  const { responses, status } = await site.client(1, line.split(' '));
   return { ...responses.at(-1)!, exit: status } as Record<string, unknown>;
 }
 
@@ -115,12 +115,12 @@ describe('with the command-line client', () => {
     expect(await say(`admit ${one}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // A new signing key is used without a restart. Tickets of the old one stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.words(1), { timeout: 20_000 }).toContain('valid keys: 2');
+    await expect.poll(() => site.stderr(1), { timeout: 20_000 }).toContain('valid keys: 2');
     const renewed = await encodeTicket('gala', 1, String(sold.sale), secret);
     expect(renewed).not.toBe(one);
     for (const code of [one, renewed]) expect(await say(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.words(1), { timeout: 20_000 }).toContain('valid keys: 1');
+    await expect.poll(() => site.stderr(1), { timeout: 20_000 }).toContain('valid keys: 1');
     expect(await say(`verify ${one}`)).toMatchObject({ ok: false, reason: 'bad_code' });
     expect(await say(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await say(`reprint ${String(sold.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
@@ -140,6 +140,6 @@ describe('with the command-line client', () => {
     expect(again.message).toContain(there);
     const warning = "this kiosk's site file says JPY, Asia/Tokyo, but the site uses USD, America/Los_Angeles";
     expect(await say('status')).toMatchObject({ warnings: [expect.stringContaining(warning)] });
-    expect(site.words(1)).toContain(`warning: ${warning}`);
+    expect(site.stderr(1)).toContain(`warning: ${warning}`);
   });
 });

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { StatusResponse } from '../../shared/commands/status';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import { cast, checkBooks, sellsAt, THREE } from '../../e2e/harness/sales';
+import { byRole, checkBooks, sellsAt, THREE } from '../../e2e/harness/sales';
 
 const BUSY = 30;
 /** They end by themselves if the test does not end them. */
@@ -19,12 +19,12 @@ afterEach(async () => {
 
 describe('on a machine with thirty busy processes', { timeout: 120_000 }, () => {
   it('a site elects a leader in a few campaigns, and another one after a kill', async () => {
-    site = await DiskSite.make(null);
+    site = await DiskSite.make();
     busy = Array.from({ length: BUSY }, () => spawn('timeout', [String(BUSY_SECONDS), 'sh', '-c', 'while :; do :; done']));
-    await Promise.all(THREE.map((kiosk) => site.start(kiosk)));
+    await site.startAll(THREE);
     for (const kiosk of THREE) await sellsAt(site, kiosk);
-    const [leader, ...others] = await cast(site, THREE, 'leader');
-    await site.kiosk(leader).end('SIGKILL');
+    const [leader, ...others] = await byRole(site, THREE, 'leader');
+    await site.end(leader);
     for (const kiosk of others) await sellsAt(site, kiosk);
     const { ballot } = (await site.ask(others[0]!, { op: 'status' })) as StatusResponse;
     expect(Number(ballot!.split('.')[0]), ballot!).toBeLessThanOrEqual(ROUNDS_MAX);

@@ -4,16 +4,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
 
 const POLL = { timeout: 120_000, interval: 100 };
 const SLOW = { timeout: 240_000 };
 
-let site: Processes;
+let site: Site;
 beforeEach(async () => {
-  site = await Processes.make(['match=100:1200']);
+  site = await Site.create();
 });
 afterEach(() => site.remove());
 
@@ -36,7 +36,7 @@ function operator(program: string, ...args: string[]) {
 
 describe('a site that is lost', () => {
   it('can be restored from a backup of a running kiosk, and does not sell again what was sold after it', SLOW, async () => {
-    await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([1, 2, 3]);
     const known = [await sells(1, 'a', 2), await sells(2, 'b', 3)].flat();
     expect(known).toEqual([1, 2, 3, 4, 5]);
     await expect.poll(async () => (await show(3)).state.events[0]!.sold, POLL).toBe(5);
@@ -48,7 +48,7 @@ describe('a site that is lost', () => {
     expect(await operator('audit', backup, site.data(1), site.data(2), '--code-file', codeFile)).toMatchObject({ status: 0 });
     // Sales after the backup, which are lost with all kiosks.
     expect(await sells(1, 'lost', 3)).toEqual([6, 7, 8]);
-    await Promise.all([1, 2, 3].map((kiosk) => site.end(kiosk)));
+    await site.endAll([1, 2, 3]);
     const old = path.join(site.folder, 'old');
     await rename(site.data(2), old);
     await Promise.all([1, 3].map((kiosk) => rm(site.data(kiosk), { recursive: true })));
@@ -72,7 +72,7 @@ describe('a site that is lost', () => {
     // Requests from before the backup get the same answers.
     expect(await sells(1, 'a', 2)).toEqual([1, 2]);
 
-    await Promise.all([2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
       expect(await site.ask(1, { op: 'change', change: 'add', kiosk, timeoutMs: 60_000 })).toMatchObject({ ok: true });
     expect(await sells(3, 'three')).toEqual([99]);
@@ -86,27 +86,27 @@ describe('a site that is lost', () => {
     await rm(site.data(2), { recursive: true });
     await rename(old, site.data(2));
     await site.start(2);
-    await expect.poll(() => site.words(2), POLL).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
+    await expect.poll(() => site.stderr(2), POLL).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
     expect(await sells(1, 'on')).toEqual([98]);
   });
 
   it('can continue at one kiosk with recover, which does not sell what the others may have sold', SLOW, async () => {
-    await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([1, 2, 3]);
     await sells(3, 'a', 4);
     await expect.poll(async () => (await show(1)).state.events[0]!.sold, POLL).toBe(4);
     // Kiosk 1 is away while the two others sell the next tickets, and are then lost.
     await site.end(1);
     expect(await sells(2, 'unseen', 2)).toEqual([5, 6]);
-    await Promise.all([2, 3].map((kiosk) => site.end(kiosk)));
+    await site.endAll([2, 3]);
     await site.start(1);
-    expect((await site.client(1, ['buy', '1', '--id', 'refused', '--timeout', '3000'])).answers[0]).toMatchObject({
+    expect((await site.client(1, ['buy', '1', '--id', 'refused', '--timeout', '3000'])).responses[0]).toMatchObject({
       ok: false,
       reason: 'no_majority',
     });
-    expect((await site.client(1, ['recover', 'other'])).answers[0]).toMatchObject({ ok: false });
-    expect((await site.client(1, ['recover', 'test', 'match=x'])).answers[0]).toMatchObject({ ok: false, reason: 'bad_request' });
-    expect((await site.client(1, ['recover', 'test', 'match=6'])).answers[0]).toMatchObject({ ok: true, generation: 2 });
-    expect(site.words(1)).toMatch(/RECOVERY: generation 2/);
+    expect((await site.client(1, ['recover', 'other'])).responses[0]).toMatchObject({ ok: false });
+    expect((await site.client(1, ['recover', 'test', 'match=x'])).responses[0]).toMatchObject({ ok: false, reason: 'bad_request' });
+    expect((await site.client(1, ['recover', 'test', 'match=6'])).responses[0]).toMatchObject({ ok: true, generation: 2 });
+    expect(site.stderr(1)).toMatch(/RECOVERY: generation 2/);
     expect(await sells(1, 'new')).toEqual([100]);
     expect((await show(1)).state.events[0]).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
     const text = await site.client(1, ['show'], { json: false });
@@ -118,7 +118,7 @@ describe('a site that is lost', () => {
     expect(await sells(1, 'again')).toEqual([99]);
 
     // Both lost kiosks come back. They would be a majority of the old generation, but don't sell, and say what to do.
-    await Promise.all([2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
       await expect
         .poll(() => site.ask(kiosk, { op: 'status' }), POLL)
@@ -131,14 +131,14 @@ describe('a site that is lost', () => {
     expect(await buy(2, 'uncounted')).toMatchObject({ ok: false, reason: 'faulty', message: expect.stringContaining('--rejoin') });
     for (const kiosk of [2, 3]) {
       await site.end(kiosk);
-      await site.start(kiosk, site.data(kiosk), ['--rejoin']);
+      await site.start(kiosk, { args: ['--rejoin'] });
       expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 60_000 })).toMatchObject({ ok: true });
     }
     expect(await sells(3, 'joined')).toEqual([98]);
   });
 
   it('accepts a new kiosk after a recovery, while another one still has the old log', SLOW, async () => {
-    await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([1, 2, 3]);
     for (const kiosk of [1, 2, 3]) await sells(kiosk, `first-${kiosk}`);
     await site.end(2);
     await rm(site.data(2), { recursive: true });

@@ -6,8 +6,9 @@ import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from '../../e2e/harness/diskSite';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
-import { type Failure, PrivateMounts } from '../../e2e/harness/mounts';
-import { cast, checkBooks, keepSelling, PATIENCE, type Part, sell, sellsAt, THREE, told } from '../../e2e/harness/sales';
+import type { Failure } from '../../e2e/harness/disks';
+import { Namespace } from '../../e2e/harness/namespace';
+import { byRole, checkBooks, keepSelling, POLL, type Role, sell, sellsAt, THREE, withoutBallot } from '../../e2e/harness/sales';
 
 let site: DiskSite | null = null;
 afterEach(async () => {
@@ -17,14 +18,14 @@ afterEach(async () => {
 
 /** Three kiosks that sell, each with its data folder on a disk that can fail in this way. */
 async function sellingOn(failure: Failure, context: TestContext): Promise<DiskSite> {
-  const mounts = await PrivateMounts.open();
+  const mounts = await Namespace.open();
   if (typeof mounts === 'string') skipBecause(context, mounts);
-  site = await DiskSite.make(mounts);
+  site = await DiskSite.make(3, mounts);
   for (const kiosk of THREE) {
     const refusal = await site.mount(kiosk, failure);
     if (refusal !== null) skipBecause(context, refusal);
   }
-  await Promise.all(THREE.map((kiosk) => site!.start(kiosk)));
+  await site!.startAll(THREE);
   for (const kiosk of THREE) await sellsAt(site, kiosk);
   return site;
 }
@@ -37,7 +38,7 @@ async function sellIntoFailure(at: DiskSite, kiosks: readonly number[], victim: 
   if (failure === 'EROFS') await at.failDisk(victim, failure);
   const sellers = kiosks.map((kiosk) => keepSelling(at, kiosk, () => over));
   if (failure !== 'EROFS') await at.failDisk(victim, failure);
-  const message = await at.kiosk(victim).said(/has stopped voting/);
+  const message = await at.process(victim).waitForLine(/has stopped voting/);
   over = true;
   await Promise.all(sellers);
   expect(message).not.toBeNull();
@@ -56,7 +57,7 @@ const WORDS: Readonly<Record<Failure, RegExp>> = {
 const READ_ONLY = /\(EROFS\); the disk has become read-only: check it, then restart this kiosk$/;
 const WORDS_AT_START: Readonly<Record<Failure, RegExp>> = { ENOSPC: WORDS.ENOSPC, EIO: READ_ONLY, EROFS: READ_ONLY };
 
-const CASES: readonly (readonly [Failure, Part])[] = [
+const CASES: readonly (readonly [Failure, Role])[] = [
   ['ENOSPC', 'follower'],
   ['ENOSPC', 'leader'],
   ['EIO', 'leader'],
@@ -69,14 +70,14 @@ const TEST_TIMEOUT = { timeout: 60_000 };
 it('a kiosk whose disk hangs says so soon, and sells again when the disk is back; the others continue', TEST_TIMEOUT, async (context) => {
   const reason = await withoutStrace();
   if (reason !== null) skipBecause(context, reason);
-  site = await DiskSite.make(null);
+  site = await DiskSite.make();
   const at = site;
   await Promise.all([at.start(1), at.start(2), at.start(3, slowFile(path.join(at.data(3), 'journal-000001.db'), 20_000, '40'))]);
   for (const kiosk of THREE) await sellsAt(at, kiosk);
   let hangs = false;
   const seller = keepSelling(at, 1, () => hangs);
   await expect
-    .poll(() => at.ask(3, { op: 'status' }), PATIENCE)
+    .poll(() => at.ask(3, { op: 'status' }), POLL)
     .toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
   expect(await at.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
   hangs = true;
@@ -89,7 +90,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
 
 it('stop ends a kiosk within 10 s although a file operation never returns', TEST_TIMEOUT, async (context) => {
   if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
-  site = await DiskSite.make(null, 1);
+  site = await DiskSite.make(1);
   await (await site.start(1)).end('SIGTERM');
   // Opening a pipe without a reader blocks, like a network drive without its server.
   const logFile = path.join(site.data(1), 'logs', 'kiosk.log');
@@ -97,14 +98,14 @@ it('stop ends a kiosk within 10 s although a file operation never returns', TEST
   execFileSync('mkfifo', [logFile]);
   const kiosk = await site.start(1);
   expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
-  await expect.poll(() => kiosk.over, { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => kiosk.hasEnded, { timeout: 10_000 }).toBe(true);
   expect(await kiosk.ended).toBe('SIGALRM');
 });
 
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', TEST_TIMEOUT, async (context) => {
   const reason = await withoutStrace();
   if (reason !== null) skipBecause(context, reason);
-  site = await DiskSite.make(null);
+  site = await DiskSite.make();
   const at = site;
   await Promise.all([
     at.start(1),
@@ -124,21 +125,21 @@ it('a kiosk still answers if its disk hangs for so long that writes to the page 
 it.for(['leader', 'follower'] as const)(
   'a %s whose disk is frozen says so soon, and sells again when the disk is back; the others continue',
   TEST_TIMEOUT,
-  async (part, context) => {
+  async (role, context) => {
     const at = await sellingOn('EROFS', context);
-    const [victim, ...others] = await cast(at, THREE, part);
+    const [victim, ...others] = await byRole(at, THREE, role);
     await at.freezeDisk(victim);
     let over = false;
     const seller = keepSelling(at, others[0]!, () => over);
     await expect
-      .poll(() => at.ask(victim, { op: 'status' }), PATIENCE)
+      .poll(() => at.ask(victim, { op: 'status' }), POLL)
       .toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
     expect(await at.buy(victim)).toMatchObject({ ok: false, reason: 'faulty' });
     over = true;
     await seller;
     for (const kiosk of others) await sell(at, kiosk, 3);
     await at.thawDisk();
-    await expect.poll(() => at.ask(victim, { op: 'status' }), PATIENCE).toMatchObject({ problem: null });
+    await expect.poll(() => at.ask(victim, { op: 'status' }), POLL).toMatchObject({ problem: null });
     await sellsAt(at, victim);
     await checkBooks(at, THREE);
   },
@@ -146,13 +147,13 @@ it.for(['leader', 'follower'] as const)(
 
 it('a kiosk that starts on a frozen disk says what it waits for, and sells once the disk is back', TEST_TIMEOUT, async (context) => {
   const at = await sellingOn('EROFS', context);
-  await at.kiosk(3).end('SIGKILL');
+  await at.end(3);
   await at.freezeDisk(3);
   const started = at.launch(3);
-  expect(await started.said(/still waiting for the disk/)).not.toBeNull();
+  expect(await started.waitForLine(/still waiting for the disk/)).not.toBeNull();
   await sell(at, 1, 3);
   await at.thawDisk();
-  expect(await started.said(/^ready/)).not.toBeNull();
+  expect(await started.waitForLine(/^ready/)).not.toBeNull();
   await sellsAt(at, 3);
   await checkBooks(at, THREE);
 });
@@ -160,9 +161,9 @@ it('a kiosk that starts on a frozen disk says what it waits for, and sells once 
 describe('a disk that fails (S12)', TEST_TIMEOUT, () => {
   it.for(CASES)(
     '%s at the %s: it says so and stops voting, the others continue, and it has lost nothing after a restart',
-    async ([failure, part], context) => {
+    async ([failure, role], context) => {
       const at = await sellingOn(failure, context);
-      const [victim, ...others] = await cast(at, THREE, part);
+      const [victim, ...others] = await byRole(at, THREE, role);
       for (const kiosk of THREE) await sell(at, kiosk, 3);
 
       const message = await sellIntoFailure(at, THREE, victim, failure);
@@ -173,52 +174,52 @@ describe('a disk that fails (S12)', TEST_TIMEOUT, () => {
         await expect.poll(async () => ((await at.ask(kiosk, { op: 'status' })) as StatusResponse).connected).not.toContain(victim);
       }
 
-      const status = await at.client(victim, 'status');
+      const status = await at.client(victim, ['status']);
       expect(status.status).toBe(0);
-      expect(status.answers[0]).toMatchObject({ ok: true, role: 'faulty', leader: null, majority: false, connected: [] });
-      const { problem } = status.answers[0] as unknown as StatusResponse;
+      expect(status.responses[0]).toMatchObject({ ok: true, role: 'faulty', leader: null, majority: false, connected: [] });
+      const { problem } = status.responses[0] as unknown as StatusResponse;
       expect(message.endsWith(problem!)).toBe(true);
-      const show = await at.client(victim, 'show', '--last', '1');
+      const show = await at.client(victim, ['show', '--last', '1']);
       expect(show.status).toBe(0);
-      expect(show.answers[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
-      const buy = await at.client(victim, 'buy', '1');
+      expect(show.responses[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
+      const buy = await at.client(victim, ['buy', '1']);
       expect(buy.status).toBe(1);
-      expect(buy.answers[0]).toMatchObject({ ok: false, reason: 'faulty', message: problem, requestId: expect.any(String) });
+      expect(buy.responses[0]).toMatchObject({ ok: false, reason: 'faulty', message: problem, requestId: expect.any(String) });
       const lastWords = await at.log(victim);
 
-      expect(await at.kiosk(victim).end('SIGTERM')).toBe(0);
+      expect(await at.end(victim, 'SIGTERM')).toBe(0);
       const early = at.launch(victim);
-      expect(await early.said(/\(E[A-Z]+\)/), early.lines.join('\n')).toMatch(WORDS_AT_START[failure]);
-      await early.end('SIGKILL');
+      expect(await early.waitForLine(/\(E[A-Z]+\)/), early.lines.join('\n')).toMatch(WORDS_AT_START[failure]);
+      await early.end();
 
-      await at.mendDisk(victim, failure);
+      await at.repairDisk(victim, failure);
       await at.start(victim);
       await sellsAt(at, victim);
       // One of the three is gone now, so each sale needs the vote of the restarted kiosk.
-      await at.kiosk(others[0]!).end('SIGKILL');
+      await at.end(others[0]!);
       await sellsAt(at, victim);
       await sell(at, victim, 3);
       await at.start(others[0]!);
       const log = await checkBooks(at, THREE);
-      expect(lastWords.map(told)).toEqual(log.slice(0, lastWords.length).map(told));
+      expect(lastWords.map(withoutBallot)).toEqual(log.slice(0, lastWords.length).map(withoutBallot));
     },
   );
 
   it.for([
     ['ENOSPC', 'leader'],
     ['EIO', 'follower'],
-  ] as const)('%s at the %s: every sale that needed its vote is on the failed disk', async ([failure, part], context) => {
+  ] as const)('%s at the %s: every sale that needed its vote is on the failed disk', async ([failure, role], context) => {
     const at = await sellingOn(failure, context);
-    const [victim, mate, away] = (await cast(at, THREE, part)) as [number, number, number];
+    const [victim, mate, away] = (await byRole(at, THREE, role)) as [number, number, number];
     // From here on every sale needs the vote of the victim.
-    await at.kiosk(away).end('SIGKILL');
+    await at.end(away);
     for (const kiosk of [victim, mate]) await sell(at, kiosk, 3);
     await sellIntoFailure(at, [victim, mate], victim, failure);
     expect(await at.buy(mate)).toMatchObject({ ok: false });
-    for (const kiosk of [victim, mate]) await at.kiosk(kiosk).end('SIGKILL');
+    for (const kiosk of [victim, mate]) await at.end(kiosk);
 
-    await at.mendDisk(victim, failure);
-    await Promise.all([victim, away].map((kiosk) => at.start(kiosk)));
+    await at.repairDisk(victim, failure);
+    await at.startAll([victim, away]);
     await sellsAt(at, victim);
     await checkBooks(at, [victim, away]);
     await at.start(mate);

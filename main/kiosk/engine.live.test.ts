@@ -8,7 +8,7 @@ import type { StatusResponse } from '../../shared/commands/status';
 import type { JournalRecord } from '../../shared/log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Scenarios of the simulator, with real kiosks: processes, sockets, files. */
@@ -19,14 +19,14 @@ const LANES = 16;
 const BETWEEN = 600;
 const POLL = { timeout: 20_000, interval: 50 };
 
-let site: Processes;
+let site: Site;
 beforeEach(async () => {
-  site = await Processes.make(['match=20000:1200']);
+  site = await Site.create({ events: ['match=20000:1200'] });
 });
 afterEach(() => site.remove());
 
 async function open(kiosks: readonly number[] = [1, 2, 3]): Promise<void> {
-  await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
+  await site.startAll(kiosks);
   await expect.poll(() => buy(1, 1, 'first'), POLL).toMatchObject({ ok: true });
   for (const kiosk of kiosks)
     await expect.poll(() => status(kiosk), POLL).toMatchObject({ majority: true, applied: (await status(1)).applied });
@@ -67,7 +67,7 @@ describe('a sale', () => {
     const sale = (await buy(2, 3, 'three')) as Extract<Response, { op: 'buy'; ok: true }>;
     const cancel = await site.client(3, ['cancel', 'three', '--id', 'x1']);
     expect(cancel.status).toBe(0);
-    expect(cancel.answers[0]).toEqual({
+    expect(cancel.responses[0]).toEqual({
       ok: true,
       line: 1,
       op: 'cancel',
@@ -79,15 +79,15 @@ describe('a sale', () => {
       slot: expect.any(Number),
     });
     expect(await buy(1, 3, 'three')).toMatchObject({ ok: false, reason: 'cancelled' });
-    expect((await site.client(1, ['cancel', 'never'])).answers[0]).toMatchObject({ ok: true, sale: null, tickets: [] });
+    expect((await site.client(1, ['cancel', 'never'])).responses[0]).toMatchObject({ ok: true, sale: null, tickets: [] });
     expect(await buy(2, 1, 'never')).toMatchObject({ ok: false, reason: 'cancelled' });
     const again = (await buy(3, 2, 'two')) as typeof sale;
     expect(again.tickets).toEqual(sale.tickets.slice(0, 2));
     const voided = await site.client(2, ['void', again.sale, '--reason', 'wrong', 'day'], { json: false });
     expect(voided.stdout).toMatch(/^sale \d+\.1: refunded 24\.00 for tickets \d+-\d+/);
     expect(await buy(1, 2, 'two')).toMatchObject({ ok: true, sale: again.sale, voided: true });
-    expect((await site.client(1, ['void', again.sale])).answers[0]).toMatchObject({ ok: false, reason: 'already_void' });
-    expect((await site.client(1, ['void', '999.9'])).answers[0]).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect((await site.client(1, ['void', again.sale])).responses[0]).toMatchObject({ ok: false, reason: 'already_void' });
+    expect((await site.client(1, ['void', '999.9'])).responses[0]).toMatchObject({ ok: false, reason: 'unknown_sale' });
     expect((await show(1)).state.events[0]!.sold).toBe(1);
     const text = (await site.client(3, ['show'], { json: false })).stdout;
     expect(text).toMatch(/cancel three -> sale \d+\.1 undone, tickets \d+-\d+ back/);
@@ -147,7 +147,7 @@ describe('a repeated request', () => {
       expect(response).toMatchObject({ ok: false });
       if (!response.ok) expect(['cancelled', 'timeout', 'no_majority']).toContain(response.reason);
     }
-    await Promise.all([leader, one].map((kiosk) => site.end(kiosk)));
+    await site.endAll([leader, one]);
     const kept = await buy(behind, 1, 'first');
     expect(kept).toMatchObject({
       ok: false,
@@ -196,7 +196,7 @@ describe('a kiosk that is far behind', () => {
       .toBe(true);
     await site.start(away);
     await expect.poll(async () => (await status(away)).applied, { timeout: 30_000, interval: 50 }).toBe((await status(one)).applied);
-    expect(site.words(away)).toMatch(/was far behind and continues from the state of slot \d+/);
+    expect(site.stderr(away)).toMatch(/was far behind and continues from the state of slot \d+/);
     await expect.poll(async () => (await show(away, { last: 1 })).firstSlot, { timeout: 30_000, interval: 50 }).toBe(1);
     const [here, there] = [await show(one, { from: 1, last: 300 }), await show(away, { from: 1, last: 300 })];
     expect(there.log.map(({ slot, commands }) => [slot, commands])).toEqual(here.log.map(({ slot, commands }) => [slot, commands]));
@@ -204,8 +204,8 @@ describe('a kiosk that is far behind', () => {
     expect((await show(away)).state.hash).toBe((await show(one)).state.hash);
     expect(await buy(away, 1, 'b-0-0')).toMatchObject({ ok: true, sale: expect.any(String) });
     // After a restart, all of them continue from their snapshots.
-    await Promise.all([1, 2, 3].map((kiosk) => site.end(kiosk)));
-    await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+    await site.endAll([1, 2, 3]);
+    await site.startAll([1, 2, 3]);
     await expect.poll(() => buy(away, 1, 'again'), POLL).toMatchObject({ ok: true });
     expect((await show(away)).state.events[0]!.sold).toBe(SNAPSHOT_COMMANDS + 2);
   });
@@ -245,7 +245,7 @@ describe('lost data', () => {
     bytes[bytes.length - 40]! ^= 4;
     await writeFile(file, bytes);
     await site.start(lost);
-    expect(site.words(lost)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
+    expect(site.stderr(lost)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
     await expect.poll(async () => (await status(lost)).role, POLL).toBe('learner');
     expect(await readdir(path.join(site.data(lost), 'aside', '1'))).toContain('journal-000001.db');
     expect(await change(1, 'readmit', lost)).toMatchObject({ ok: true });
@@ -301,24 +301,24 @@ describe('lost data', () => {
       ),
     });
     expect(await site.ask(3, { op: 'recover', site: 'other' })).toMatchObject({ ok: false, reason: 'bad_request' });
-    expect((await site.client(3, ['recover', 'test'])).answers[0]).toMatchObject({
+    expect((await site.client(3, ['recover', 'test'])).responses[0]).toMatchObject({
       ok: false,
       reason: 'bad_request',
       message: expect.stringMatching(/the highest number that anybody has seen.*recover test match=N\. Not reached from here: kiosk 1, 2/),
     });
-    expect((await site.client(3, ['recover', 'test', 'match=0'])).answers[0]).toMatchObject({ ok: true, generation: 2, away: [1, 2] });
+    expect((await site.client(3, ['recover', 'test', 'match=0'])).responses[0]).toMatchObject({ ok: true, generation: 2, away: [1, 2] });
     await expect.poll(() => buy(3, 1, 'after'), POLL).toMatchObject({ ok: true, tickets: [20_000] });
     expect(await site.ask(3, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
     // The others come back with the old generation, and are refused a link.
     await Promise.all([site.start(1), site.start(2)]);
     await expect
-      .poll(() => site.words(3), POLL)
+      .poll(() => site.stderr(3), POLL)
       .toMatch(/refused a link: since a recovery kiosk [12] \(generation 1\) and kiosk 3 \(generation 2\) have two logs/);
     expect((await status(3)).connected).toEqual([]);
     expect((await status(3)).members).toEqual([3]);
     await site.end(2);
     await site.end(1);
-    await site.start(2, undefined, ['--rejoin']);
+    await site.start(2, { args: ['--rejoin'] });
     await expect.poll(() => change(3, 'add', 2), POLL).toMatchObject({ ok: true, members: [2, 3] });
     expect(await buy(2, 1, 'both')).toMatchObject({ ok: true, tickets: [19_999] });
     expect((await show(2)).state.events[0]!.sold).toBe(7);

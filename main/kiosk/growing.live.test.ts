@@ -6,13 +6,13 @@ import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 /** Members change and move while a site of real kiosks sells. */
 
 const POLL = { timeout: 60_000, interval: 50 };
 
-let site: Processes | null = null;
+let site: Site | null = null;
 afterEach(async () => {
   await site?.remove();
   site = null;
@@ -51,7 +51,7 @@ async function sellOn(kiosk: number, isOver: () => boolean, sold: Map<string, re
 it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', {
   timeout: 240_000,
 }, async () => {
-  site = await Processes.make(['match=100000:1200'], 5, 1);
+  site = await Site.create({ events: ['match=100000:1200'], members: 1 });
   for (const kiosk of [1, 2, 3, 4, 5]) await site.start(kiosk);
   await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
   const sold = new Map<string, readonly number[]>();
@@ -96,7 +96,7 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
 });
 
 it('S3: after a site has grown from three to five kiosks, three of them can decide and two can not', { timeout: 240_000 }, async () => {
-  site = await Processes.make(['match=100000:1200'], 5, 3);
+  site = await Site.create({ events: ['match=100000:1200'] });
   for (const kiosk of [1, 2, 3, 4, 5]) await site.start(kiosk);
   await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
   for (const kiosk of [4, 5]) expect(await ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 30_000 })).toMatchObject({ ok: true });
@@ -120,11 +120,11 @@ it('S3: after a site has grown from three to five kiosks, three of them can deci
 it('a kiosk that has moved is found again, also after restarts that only have its address in a snapshot', {
   timeout: 240_000,
 }, async () => {
-  site = await Processes.make(['match=100000:1200'], 2, 1);
-  const right = await site.editSite((file) => file);
+  site = await Site.create({ events: ['match=100000:1200'], kiosks: 2, members: 1 });
+  const right = await site.readSite();
   const [wrong = 0, moved = 0] = await freePorts(2);
   const portOf = (port: number) => site!.editSite(() => ({ ...right, kiosks: right.kiosks.map((k) => (k.id === 2 ? { ...k, port } : k)) }));
-  await Promise.all([1, 2].map((kiosk) => site!.start(kiosk)));
+  await site!.startAll([1, 2]);
   await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
   expect(await ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
   // Until a snapshot has replaced the entry with the address of kiosk 2.
@@ -160,7 +160,7 @@ it('a kiosk that has moved is found again, also after restarts that only have it
 });
 
 it('two kiosks that were recovered separately never mix their logs', { timeout: 240_000 }, async () => {
-  site = await Processes.make(['match=100:1200'], 3, 3);
+  site = await Site.create({ kiosks: 3 });
   for (const kiosk of [1, 2, 3]) await site.start(kiosk);
   await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
   for (const kiosk of [2, 3]) await expect.poll(async () => (await status(kiosk)).applied, POLL).toBe((await status(1)).applied);
@@ -172,7 +172,7 @@ it('two kiosks that were recovered separately never mix their logs', { timeout: 
     if (kiosk === 1) await site.end(1);
   }
   await site.start(1);
-  await expect.poll(() => site!.words(2), POLL).toMatch(/sells nothing: kiosks 1 and 2 were recovered separately, kiosk 1 first/);
+  await expect.poll(() => site!.stderr(2), POLL).toMatch(/sells nothing: kiosks 1 and 2 were recovered separately, kiosk 1 first/);
   expect(await buy(1, 'first-one')).toMatchObject({ ok: true, tickets: [99] });
   expect(await buy(2, 'second-one')).toMatchObject({ ok: false, reason: 'faulty' });
   for (const kiosk of [1, 2]) expect(await status(kiosk)).toMatchObject({ connected: [], members: [kiosk] });
@@ -180,7 +180,7 @@ it('two kiosks that were recovered separately never mix their logs', { timeout: 
   await site.start(2);
   expect(await buy(2, 'restarted')).toMatchObject({ ok: false, said: { code: 'recovered_twice' } });
   await site.end(2);
-  await Promise.all([site.start(1), site.start(2, undefined, ['--rejoin'])]);
+  await Promise.all([site.start(1), site.start(2, { args: ['--rejoin'] })]);
   await expect.poll(() => ask(1, { op: 'add_kiosk', kiosk: 2 }), POLL).toMatchObject({ ok: true, members: [1, 2] });
   expect(await buy(2, 'one-log')).toMatchObject({ ok: true, tickets: [98] });
 });

@@ -1,3 +1,4 @@
+import { READY } from '../../e2e/harness/process';
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -6,7 +7,7 @@ import { type Ballot, compareBallots } from '../../shared/ballot';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from '../../e2e/harness/diskSite';
 import { type CrashPoint, crash, killAtCall, killedAt, readSteps, recorded, type Step, TRACEABLE, withoutStrace } from '../../e2e/harness/strace';
-import { cast, checkBooks, keepSelling, PATIENCE, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
+import { byRole, checkBooks, keepSelling, POLL, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Sales in flight at a time. */
@@ -44,15 +45,15 @@ afterEach(async () => {
 async function traceable(members: number, context: TestContext): Promise<DiskSite> {
   const reason = await withoutStrace();
   if (reason !== null) skipBecause(context, reason);
-  site = await DiskSite.make(null, members);
+  site = await DiskSite.make(members);
   return site;
 }
 
 /** Starts a kiosk and kills it at a step of its start. Returns false if it has no such step. */
 async function killedInStart(at: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
   const started = at.launch(1, killedAt(step));
-  if ((await started.said(/^ready \{/)) !== null) {
-    await started.end('SIGKILL');
+  if ((await started.waitForLine(READY)) !== null) {
+    await started.end();
     return false;
   }
   expect(await started.ended, `${step.call} ${step.n}: ${started.lines.join('\n')}`).toBe('SIGKILL');
@@ -70,25 +71,25 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
   it.for([
     ['leader', LEADER_CRASHES],
     ['follower', FOLLOWER_CRASHES],
-  ] as const)('of a %s: every sale that needed its vote is on its disk', async ([part, points], context) => {
+  ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points], context) => {
     const at = await traceable(3, context);
-    await Promise.all(THREE.map((kiosk) => at.start(kiosk, TRACEABLE)));
+    await at.startAll(THREE, TRACEABLE);
     for (const kiosk of THREE) await sellsAt(at, kiosk);
     let selling: readonly number[] = [1, 2];
     let away = 3;
-    await at.kiosk(away).end('SIGKILL');
+    await at.end(away);
     for (const point of points) {
       for (const kiosk of selling) await sellsAt(at, kiosk);
-      const [victim, mate] = (await cast(at, selling, part)) as [number, number];
+      const [victim, mate] = (await byRole(at, selling, role)) as [number, number];
       const promised = await at.promised(victim);
       let over = false;
       const sellers = selling.map((kiosk) => keepSelling(at, kiosk, () => over));
       await sell(at, victim, 3);
-      await crash(at.kiosk(victim), at.data(victim), point);
+      await crash(at.process(victim), at.data(victim), point);
       over = true;
       await promisedAtLeast(at, victim, promised, `${point.calls} ${point.on}`);
       // Then the only other kiosk with these sales is killed, so that nobody can replace what the victim lost.
-      await at.kiosk(mate).end('SIGKILL');
+      await at.end(mate);
       selling = [victim, away];
       await Promise.all([...sellers, ...selling.map((kiosk) => at.start(kiosk, TRACEABLE))]);
       await checkBooks(at, selling);
@@ -118,8 +119,8 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
     await at.start(1);
     await sellsAt(at, 1);
     await sellUpTo(at, 1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT, AT_ONCE);
-    await at.kiosk(1).end('SIGKILL');
-    const restore = await at.keep(1);
+    await at.end(1);
+    const restore = await at.save(1);
     const promised = await at.promised(1);
 
     const record = path.join(at.data(1), '..', 'steps');
@@ -128,8 +129,8 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
     await sell(at, 1, LEFT_TO_SNAPSHOT - 1);
     // The last sync is that of the folder, after the journal's first segment was deleted.
     const isDropped = async () => (await readSteps(record)).at(-2)?.call === 'unlink';
-    await expect.poll(isDropped, PATIENCE).toBe(true);
-    await at.kiosk(1).end('SIGKILL');
+    await expect.poll(isDropped, POLL).toBe(true);
+    await at.end(1);
     await promisedAtLeast(at, 1, promised, 'after a snapshot');
     const steps = await readSteps(record);
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
@@ -145,12 +146,12 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
       const victim = at.launch(1, killedAt(step));
       // Exactly as many sales as in the recorded run, whose last one caused the snapshot: one more would keep the journal's first
       // segment. So unanswered requests are repeated with the same id.
-      const isOver = () => victim.over || at.sold.size >= SNAPSHOT_COMMANDS;
-      if ((await victim.said(/^ready \{/)) !== null) {
+      const isOver = () => victim.hasEnded || at.sold.size >= SNAPSHOT_COMMANDS;
+      if ((await victim.waitForLine(READY)) !== null) {
         for (let id = at.newId(); !isOver(); ) if ((await at.buy(1, id)).ok) id = at.newId();
       }
-      await expect.poll(() => victim.over || !existsSync(firstSegment), { ...PATIENCE, message: name }).toBe(true);
-      expect(await victim.end('SIGKILL'), name).toBe('SIGKILL');
+      await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { ...POLL, message: name }).toBe(true);
+      expect(await victim.end(), name).toBe('SIGKILL');
       await promisedAtLeast(at, 1, promised, name);
       const sold = new Map(at.sold);
       const unknown = at.unknown.size;
@@ -163,26 +164,26 @@ describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
       for (const [id, tickets] of [...sold].slice(-LEFT_TO_SNAPSHOT))
         expect(await at.buy(1, id), name).toMatchObject({ ok: true, tickets });
       if (step === tried.at(-1)) await checkBooks(at, [1]);
-      await at.kiosk(1).end('SIGKILL');
+      await at.end(1);
     }
   });
 
   it('of all three during their snapshots: no sale is lost, and all have the same log', async (context) => {
     const at = await traceable(3, context);
-    await Promise.all(THREE.map((kiosk) => at.start(kiosk, TRACEABLE)));
+    await at.startAll(THREE, TRACEABLE);
     for (const kiosk of THREE) await sellsAt(at, kiosk);
     await sellUpTo(at, 1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT, AT_ONCE);
     const promised = await Promise.all(THREE.map((kiosk) => at.promised(kiosk)));
     let over = false;
     const sellers = THREE.map((kiosk) => keepSelling(at, kiosk, () => over));
     // While it writes the parts, before it renames the manifest, and before it deletes the segment.
-    const killed = [killAtCall(at.kiosk(1), { call: 'fsync', n: 4 }), killAtCall(at.kiosk(2), { call: 'rename', n: 1 })];
+    const killed = [killAtCall(at.process(1), { call: 'fsync', n: 4 }), killAtCall(at.process(2), { call: 'rename', n: 1 })];
     await Promise.all(killed);
     over = true;
-    await at.kiosk(3).end('SIGKILL');
+    await at.end(3);
     await Promise.all(sellers);
     for (const [index, kiosk] of THREE.entries()) await promisedAtLeast(at, kiosk, promised[index]!, `kiosk ${kiosk}`);
-    await Promise.all(THREE.map((kiosk) => at.start(kiosk)));
+    await at.startAll(THREE);
     for (const kiosk of THREE) await sellsAt(at, kiosk);
     await checkBooks(at, THREE);
   });

@@ -11,8 +11,8 @@ import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
 import { bundleFolder } from '../site/load';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import { PrivateHosts } from '../../e2e/harness/hosts';
-import { Processes } from '../../e2e/harness/site';
+import { Hosts } from '../../e2e/harness/hosts';
+import { Site } from '../../e2e/harness/site';
 import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** Problems of real networks: names, firewalls, new addresses, and networks that start later than the kiosk. */
@@ -25,10 +25,10 @@ const KNOCK = `
   for (const to of JSON.parse(process.argv[1])) for (let count = 0; count < 100; count += 1) knock(to);
 `;
 
-let site: Processes;
-let hosts: PrivateHosts | null = null;
+let site: Site;
+let hosts: Hosts | null = null;
 beforeEach(async () => {
-  site = await Processes.make();
+  site = await Site.create();
 });
 afterEach(async () => {
   await site.remove();
@@ -54,10 +54,10 @@ const place = (host: (kiosk: number) => string) =>
 it('a site of three machines works despite firewalls, unknown names and old addresses', {
   timeout: 180_000,
 }, async (context) => {
-  const machines = await PrivateHosts.open([1, 2, 3, 4]);
+  const machines = await Hosts.open([1, 2, 3, 4]);
   if (typeof machines === 'string') return skipBecause(context, machines);
   hosts = machines;
-  site.within = (kiosk) => machines.on(kiosk);
+  site.wrapper = (kiosk) => machines.on(kiosk);
   await place((kiosk) => `gate-${kiosk}`);
   // Only Debian's line for the machine's own name, as before the network is up.
   const hostsFile = (kiosk: number) => path.join(site.folder, `hosts-${kiosk}`);
@@ -70,7 +70,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await machines.run(3, 'iptables -A INPUT -i cable3 -p tcp --syn -j DROP');
   // Multicast does not work yet either.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -A INPUT -p udp --dport 5353 -j DROP');
-  await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+  await site.startAll([1, 2, 3]);
   await expect.poll(() => notSelling(1), POLL).toMatch(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/);
   for (const kiosk of [1, 2, 3])
     await names(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
@@ -81,34 +81,34 @@ it('a site of three machines works despite firewalls, unknown names and old addr
 
   // The log has the old addresses, and only the site file has the new ones.
   for (const kiosk of [1, 3]) await site.end(kiosk);
-  await machines.number('10.77.1');
+  await machines.renumber('10.77.1');
   const { kiosks } = await place((kiosk) => `10.77.1.${kiosk}`);
   // A stranger opens a hundred silent connections to each kiosk before they link.
   const [program = '', ...words] = [...machines.on(4), process.execPath, '-e', KNOCK, JSON.stringify(kiosks)];
   const stranger = spawn(program, words, { stdio: 'ignore' });
   try {
-    await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([1, 2, 3]);
     await sells(2, 'moved', 3);
-    await Promise.all([1, 3].map((kiosk) => site.end(kiosk)));
-    await Promise.all([1, 3].map((kiosk) => site.start(kiosk)));
+    await site.endAll([1, 3]);
+    await site.startAll([1, 3]);
     await sells(2, 'besieged', 4);
-    expect(site.words(2)).toContain('turned away connections from 10.77.1.4');
+    expect(site.stderr(2)).toContain('turned away connections from 10.77.1.4');
   } finally {
     stranger.kill('SIGKILL');
   }
 
   // The router assigns new addresses while the kiosks run, and no file says so.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
-  await machines.number('10.77.2');
+  await machines.renumber('10.77.2');
   await expect.poll(async () => ((await site.ask(1, { op: 'status' })) as StatusResponse).majority, POLL).toBe(false);
   await sells(3, 'found', 5);
 });
 
 it('the members find a kiosk that was away while the members changed', { timeout: 180_000 }, async () => {
-  await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+  await site.startAll([1, 2, 3]);
   await sells(1, 'first', 1);
   await site.end(1);
-  await Promise.all([4, 5].map((kiosk) => site.start(kiosk)));
+  await site.startAll([4, 5]);
   for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
   for (const kiosk of [2, 3])
     expect(await site.ask(4, { op: 'change', change: 'remove', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
@@ -120,7 +120,7 @@ it('the members find a kiosk that was away while the members changed', { timeout
 });
 
 it('a kiosk waits for a correct clock and for its port', { timeout: 120_000 }, async () => {
-  const { port } = (await site.editSite((file) => file)).kiosks[0]!;
+  const { port } = (await site.readSite()).kiosks[0]!;
   const folder = bundleFolder(site.siteFolder, 1);
   const authority = path.join(site.siteFolder, 'authority');
   const read = (from: string, names: readonly string[]) => Promise.all(names.map((name) => readFile(path.join(from, name), 'utf8')));
@@ -135,25 +135,24 @@ it('a kiosk waits for a correct clock and for its port', { timeout: 120_000 }, a
   await place(await createKioskCertificate({ key, cert }, 1, '127.0.0.1').finally(() => vi.useRealTimers()));
   const busy = net.createServer().listen(port, '127.0.0.1');
   await once(busy, 'listening');
-  await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+  await site.startAll([1, 2, 3]);
   await expect.poll(() => notSelling(1), POLL).toMatch(/^the certificate of kiosk 1 is not valid on 20/);
   expect(await buy(1, 'early')).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('correct the clock') });
   await place({ key: ownKey, cert: ownCert });
   await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
-  expect(site.words(1)).toContain(`waiting for port ${port}, which another process is using`);
+  expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
   busy.close();
 });
 
 it('a machine with the files of another kiosk does not take its links', { timeout: 60_000 }, async () => {
-  const at = await DiskSite.make(null);
+  const at = await DiskSite.make();
   try {
     for (const kiosk of THREE) await at.start(kiosk);
     for (const kiosk of THREE) await sellsAt(at, kiosk);
-    const right = at.kiosk(2);
     const data = `${at.data(2)}-wrong`;
-    const wrong = at.launch(2, { more: ['--data', data] });
+    const wrong = at.launch(2, { args: ['--data', data] });
     const before = (await at.ask(2, { op: 'status' })) as StatusResponse;
-    expect(await wrong.said(/it refused: kiosk 2 runs twice/)).not.toBeNull();
+    expect(await wrong.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
     const connection = await Connection.open(await findEndpoint(data));
     await expect
       .poll(() => connection.execute({ op: 'status' }), POLL)
@@ -162,7 +161,6 @@ it('a machine with the files of another kiosk does not take its links', { timeou
     await sell(at, 2, 10);
     const { ballot, connected } = before;
     expect(await at.ask(2, { op: 'status' })).toMatchObject({ ballot, connected });
-    await Promise.all([right, wrong].map((kiosk) => kiosk.end('SIGKILL')));
   } finally {
     await at.remove();
   }
@@ -172,7 +170,7 @@ it('a kiosk waits until its previous process has ended', { timeout: 60_000 }, as
   const { pid } = await site.start(1);
   process.kill(pid, 'SIGSTOP');
   const next = site.start(1);
-  await expect.poll(() => site.words(1), POLL).toContain('waiting for another process to leave the data folder');
+  await expect.poll(() => site.stderr(1), POLL).toContain('waiting for another process to leave the data folder');
   process.kill(pid, 'SIGKILL');
-  expect(await next).toMatchObject({ kiosk: 1 });
+  expect((await next).stdout).toMatch(/^ready \{.*"kiosk":1\b/m);
 });

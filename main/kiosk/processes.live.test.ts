@@ -5,25 +5,32 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { inPrivateNamespace, PROGRAMS, Processes } from '../../e2e/harness/site';
+import { Namespace } from '../../e2e/harness/namespace';
+import { PROGRAMS } from '../../e2e/harness/process';
+import { Site } from '../../e2e/harness/site';
 
-let site: Processes;
+let site: Site;
 beforeEach(async () => {
-  site = await Processes.make();
+  site = await Site.create();
 });
 afterEach(() => site.remove());
 
 async function startThree(): Promise<void> {
-  await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+  await site.startAll([1, 2, 3]);
   // Retries with one id until the site is open.
   await expect.poll(async () => (await site.client(1, ['buy', '1', '--id', 'first'])).status, { timeout: 20_000 }).toBe(0);
   await expect
-    .poll(async () => (await site.client(1, ['status'])).answers[0], { timeout: 20_000 })
+    .poll(async () => (await site.client(1, ['status'])).responses[0], { timeout: 20_000 })
     .toMatchObject({ majority: true, members: [1, 2, 3] });
 }
 
+/** Runs a kiosk that is expected to refuse to start. */
+function runKiosk(kiosk: number) {
+  return site.program('kiosk', [...site.kioskArgs(kiosk), '--headless']);
+}
+
 async function sold(kiosk: number): Promise<number> {
-  const [show] = (await site.client(kiosk, ['show'])).answers as unknown as [ShowResponse];
+  const [show] = (await site.client(kiosk, ['show'])).responses as unknown as [ShowResponse];
   return show.state.events[0]!.sold;
 }
 
@@ -33,8 +40,8 @@ describe('three headless kiosks', () => {
     const base = await sold(1);
     const buy = await site.client(2, ['buy', '2', 'match/adult', '--id', 'mine']);
     expect(buy.status).toBe(0);
-    expect(buy.answers).toHaveLength(1);
-    expect(buy.answers[0]).toEqual({
+    expect(buy.responses).toHaveLength(1);
+    expect(buy.responses[0]).toEqual({
       ok: true,
       line: 1,
       op: 'buy',
@@ -50,8 +57,8 @@ describe('three headless kiosks', () => {
       slot: expect.any(Number),
     });
     const again = await site.client(3, ['buy', '2', 'match/adult', '--id', 'mine']);
-    expect(again.answers[0]).toEqual(buy.answers[0]);
-    expect((await site.client(1, ['buy', '3', '--id', 'mine'])).answers[0]).toMatchObject({
+    expect(again.responses[0]).toEqual(buy.responses[0]);
+    expect((await site.client(1, ['buy', '3', '--id', 'mine'])).responses[0]).toMatchObject({
       ok: false,
       reason: 'id_reused',
       requestId: 'mine',
@@ -61,7 +68,7 @@ describe('three headless kiosks', () => {
     expect(state).toMatch(/^match: \d+ of 100 left \| members 1 2 3, leader [123], applied \d+, confirmed$/);
     expect(founding).toBe('1  0.0.1  founding  members 1 2 3, event match (100)');
     expect(entries.join('\n')).toMatch(/kiosk 2 {3}buy 2 match -> sale \d+\.1, tickets \d+-\d+ \(mine\)/);
-    const [status] = (await site.client(3, ['status'])).answers as unknown as [StatusResponse & { line: number }];
+    const [status] = (await site.client(3, ['status'])).responses as unknown as [StatusResponse & { line: number }];
     expect(status).toMatchObject({
       ok: true,
       line: 1,
@@ -74,15 +81,15 @@ describe('three headless kiosks', () => {
       notSelling: null,
     });
     expect(status.runtime).toBe(`node ${process.versions.node}`);
-    const show = (await site.client(3, ['show', '--last', '1'])).answers[0] as unknown as ShowResponse;
+    const show = (await site.client(3, ['show', '--last', '1'])).responses[0] as unknown as ShowResponse;
     expect(show).toMatchObject({ confirmed: true, firstSlot: 1, state: { members: [1, 2, 3] } });
     expect(show.log).toHaveLength(1);
   });
 
   it('answer several lines of a prompt at a time, which exits with the highest status', async () => {
     await startThree();
-    const run = await site.client(2, null, { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
-    const byLine = [...run.answers].sort((a, b) => a.line - b.line);
+    const run = await site.client(2, [], { input: 'buy 1\nbuy two\n\nshow --last 1\nhelp\nbuy 101\nbuy 1 nowhere\n' });
+    const byLine = [...run.responses].sort((a, b) => a.line - b.line);
     expect(byLine.map(({ line, op, ok }) => [line, op, ok])).toEqual([
       [1, 'buy', true],
       [2, 'buy', false],
@@ -107,7 +114,7 @@ describe('three headless kiosks', () => {
       await Promise.all(running);
       // A repeat at another kiosk does not sell twice.
       for (const { id } of sales) {
-        const { answers: responses } = await site.client(others[0]!, ['buy', '1', '--id', id, '--timeout', '10000']);
+        const { responses } = await site.client(others[0]!, ['buy', '1', '--id', id, '--timeout', '10000']);
         expect(responses[0]).toMatchObject({ ok: true, requestId: id });
         acknowledged.set(id, (responses[0] as unknown as BuyResponse).tickets);
       }
@@ -117,7 +124,7 @@ describe('three headless kiosks', () => {
     expect(new Set(numbers).size).toBe(18);
     for (const kiosk of [1, 2, 3]) {
       for (const [id, tickets] of acknowledged) {
-        expect((await site.client(kiosk, ['buy', '1', '--id', id])).answers[0]).toMatchObject({ ok: true, tickets });
+        expect((await site.client(kiosk, ['buy', '1', '--id', id])).responses[0]).toMatchObject({ ok: true, tickets });
         if (acknowledged.size > 6 && id.endsWith('-2')) break;
       }
       expect(await sold(kiosk)).toBe(19);
@@ -126,7 +133,7 @@ describe('three headless kiosks', () => {
 
   it('S19: keep the first payment when an unanswered sale is repeated', async () => {
     await startThree();
-    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusResponse];
+    const [status] = (await site.client(1, ['status'])).responses as unknown as [StatusResponse];
     const clerk = [1, 2, 3].find((kiosk) => kiosk !== status.leader)!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== clerk);
     const connection = await site.connect(clerk);
@@ -138,7 +145,7 @@ describe('three headless kiosks', () => {
     for (const kiosk of others) await site.end(kiosk);
     for (const kiosk of others) await site.start(kiosk);
     await expect
-      .poll(async () => (await site.client(clerk, ['buy', '2', '--id', 'by-card'])).answers[0], { timeout: 20_000 })
+      .poll(async () => (await site.client(clerk, ['buy', '2', '--id', 'by-card'])).responses[0], { timeout: 20_000 })
       .toMatchObject({ ok: true, payment: { kind: 'card' } });
   });
 
@@ -146,13 +153,13 @@ describe('three headless kiosks', () => {
     await startThree();
     const absent = await site.client(1, ['add_kiosk', '4', '--timeout', '500']);
     expect(absent.status).toBe(4);
-    expect(absent.answers.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
+    expect(absent.responses.at(-1)).toMatchObject({ ok: false, reason: 'timeout', op: 'add_kiosk' });
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
     await site.start(4);
     const added = await site.client(1, ['add_kiosk', '4']);
     expect(added.status).toBe(0);
-    expect(added.answers.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
-    for (const progress of added.answers.slice(0, -1))
+    expect(added.responses.at(-1)).toMatchObject({ ok: true, op: 'add_kiosk', kiosk: 4, members: [1, 2, 3, 4] });
+    for (const progress of added.responses.slice(0, -1))
       expect(progress).toMatchObject({
         ok: true,
         line: 1,
@@ -161,44 +168,44 @@ describe('three headless kiosks', () => {
         percent: expect.any(Number),
       });
     // Each step is reported once, or again if the new kiosk was unreachable for a moment.
-    for (const { answers: responses } of [absent, added]) {
+    for (const { responses } of [absent, added]) {
       const steps = responses.slice(0, -1).map((response) => JSON.stringify(response));
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
     expect((await site.client(4, ['buy', '2'])).status).toBe(0);
-    expect((await site.client(4, ['change', 'remove', '1'])).answers.at(-1)).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
-    await expect.poll(async () => (await site.client(1, ['status'])).answers[0], { timeout: 10_000 }).toMatchObject({ role: 'removed' });
+    expect((await site.client(4, ['change', 'remove', '1'])).responses.at(-1)).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
+    await expect.poll(async () => (await site.client(1, ['status'])).responses[0], { timeout: 10_000 }).toMatchObject({ role: 'removed' });
     const refused = await site.client(1, ['buy', '1']);
-    expect(refused.answers[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('was removed') });
-    expect((await site.client(3, ['change', 'remove', '9'])).answers.at(-1)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
-    expect((await site.client(3, ['add_kiosk', '99'])).answers.at(-1)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect(refused.responses[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('was removed') });
+    expect((await site.client(3, ['change', 'remove', '9'])).responses.at(-1)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    expect((await site.client(3, ['add_kiosk', '99'])).responses.at(-1)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('hand over leadership on SIGTERM and stop, and end at once on exit', async () => {
     await startThree();
-    const [status] = (await site.client(1, ['status'])).answers as unknown as [StatusResponse];
+    const [status] = (await site.client(1, ['status'])).responses as unknown as [StatusResponse];
     const leader = status.leader!;
     const [one = 0, two = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     expect(await site.end(leader, 'SIGTERM')).toBe(0);
     expect((await site.client(one, ['buy', '1'])).status).toBe(0);
     await site.start(leader);
     const exit = await site.client(two, ['exit']);
-    expect(exit).toMatchObject({ status: 0, answers: [{ ok: true, op: 'exit', line: 1 }] });
-    expect(await site.gone(two)).toBe('SIGKILL');
+    expect(exit).toMatchObject({ status: 0, responses: [{ ok: true, op: 'exit', line: 1 }] });
+    expect(await site.process(two).ended).toBe('SIGKILL');
     const stop = await site.client(one, ['stop']);
-    expect(stop).toMatchObject({ status: 0, answers: [{ ok: true, op: 'stop' }] });
-    expect(await site.gone(one)).toBe(0);
+    expect(stop).toMatchObject({ status: 0, responses: [{ ok: true, op: 'stop' }] });
+    expect(await site.process(one).ended).toBe(0);
   });
 
   it('S21: refuse sales when alone, without waiting for their timeout, and show their last known state', async () => {
     await startThree();
     await Promise.all([site.end(2), site.end(3)]);
-    await expect.poll(async () => (await site.client(1, ['status'])).answers[0], { timeout: 10_000 }).toMatchObject({ majority: false });
+    await expect.poll(async () => (await site.client(1, ['status'])).responses[0], { timeout: 10_000 }).toMatchObject({ majority: false });
     // The timeout is longer than the test may take. pendingRequests.test.ts checks the limit of one second with a simulated clock.
-    const { answers: responses, status } = await site.client(1, ['buy', '1', '--timeout', '3600000']);
+    const { responses, status } = await site.client(1, ['buy', '1', '--timeout', '3600000']);
     expect(status).toBe(1);
     expect(responses[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('reaches 1 of 3 members') });
-    expect((await site.client(1, ['show'])).answers[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
+    expect((await site.client(1, ['show'])).responses[0]).toMatchObject({ ok: true, confirmed: false, ageSeconds: expect.any(Number) });
     await site.start(3);
     await expect.poll(async () => (await site.client(1, ['buy', '1', '--id', 'later'])).status, { timeout: 20_000 }).toBe(0);
   });
@@ -208,15 +215,15 @@ describe('the log file', () => {
   it("has the kiosk's messages, but no PIN, key or code", async () => {
     await startThree();
     const pin = '718293645';
-    expect((await site.client(1, ['clerk', 'add', 'mia', '--pin', pin, '--may', 'all'])).answers[0]).toMatchObject({ ok: true });
-    expect((await site.client(1, ['clerk', 'change', 'mia', '--pin', `${pin}0`])).answers[0]).toMatchObject({ ok: true });
-    expect((await site.client(1, ['clerk', 'add', 'max', '--pin', `${pin}x`])).answers[0]).toMatchObject({ ok: false });
+    expect((await site.client(1, ['clerk', 'add', 'mia', '--pin', pin, '--may', 'all'])).responses[0]).toMatchObject({ ok: true });
+    expect((await site.client(1, ['clerk', 'change', 'mia', '--pin', `${pin}0`])).responses[0]).toMatchObject({ ok: true });
+    expect((await site.client(1, ['clerk', 'add', 'max', '--pin', `${pin}x`])).responses[0]).toMatchObject({ ok: false });
     await site.program('site', ['rotate', site.siteFolder]);
     await site.program('site', ['renew', site.siteFolder]);
-    await expect.poll(() => site.words(1), { timeout: 20_000 }).toMatch(/the certificate of kiosk 1 was renewed/);
+    await expect.poll(() => site.stderr(1), { timeout: 20_000 }).toMatch(/the certificate of kiosk 1 was renewed/);
     const log = () => readFile(path.join(site.data(1), 'logs', 'kiosk.log'), 'utf8');
     // The file may be a moment behind.
-    const said = site.words(1).trim().split('\n');
+    const said = site.stderr(1).trim().split('\n');
     const missing = async () => {
       const text = await log();
       return said.filter((line) => !text.includes(line));
@@ -246,62 +253,51 @@ describe('wrong input', () => {
     ['two', /whole number from 1 to 100, not "two"/],
     ['101', /at most 100 tickets, not 101/],
   ])('buy %s is refused with a message and exit status 2', async (n, words) => {
-    const { status, answers: responses } = await site.client(1, ['buy', n]);
+    const { status, responses } = await site.client(1, ['buy', n]);
     expect(status).toBe(2);
     expect(responses[0]).toMatchObject({ ok: false, op: 'buy', reason: 'bad_request', message: expect.stringMatching(words) });
   });
 
   it('is explained: an event, a site file, a certificate, a second process', async () => {
-    expect((await site.client(1, ['buy', '1'])).answers[0]).toMatchObject({
+    expect((await site.client(1, ['buy', '1'])).responses[0]).toMatchObject({
       reason: 'unreachable',
       message: expect.stringContaining('npm run kiosk -- 1'),
     });
     await startThree();
-    expect((await site.client(1, ['buy', '1', 'nowhere'])).answers[0]).toMatchObject({
+    expect((await site.client(1, ['buy', '1', 'nowhere'])).responses[0]).toMatchObject({
       reason: 'bad_request',
       message: 'there is no event "nowhere"; events: match',
     });
-    expect((await site.client(1, ['buy', '1', 'match/senior'])).answers[0]).toMatchObject({
+    expect((await site.client(1, ['buy', '1', 'match/senior'])).responses[0]).toMatchObject({
       reason: 'bad_request',
       message: expect.stringContaining('categories: adult'),
     });
-    const second = await site.refused(1);
+    const second = await runKiosk(1);
     expect(second).toMatchObject({ status: 1, stderr: expect.stringMatching(/another process already uses the data folder/) });
-    expect(await site.refused(77)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk 77 is not in the site file/) });
+    expect(await runKiosk(77)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk 77 is not in the site file/) });
 
-    const original = await site.editSite((file) => file);
+    const original = await site.readSite();
     const certificate = path.join(site.siteFolder, 'certificates', 'kiosk-4', 'kiosk.crt');
     await writeFile(certificate, await readFile(path.join(site.siteFolder, 'certificates', 'kiosk-5', 'kiosk.crt')));
-    expect(await site.refused(4)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk-5/) });
+    expect(await runKiosk(4)).toMatchObject({ status: 1, stderr: expect.stringMatching(/kiosk-5/) });
 
     await site.editSite(() => ({ ...original, events: [{ ...original.events[0]!, capacity: 0 }] }));
-    expect(await site.refused(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
+    expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
     await writeFile(site.siteFile, '{ "site": ');
-    expect(await site.refused(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
+    expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
     // Nothing was lost by any of it.
     await site.editSite(() => original).catch(() => writeFile(site.siteFile, JSON.stringify(original)));
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
   });
 
   it('a client reaches a kiosk whose data folder has a long path', async () => {
-    const single = await Processes.make(['match=10'], 1, 1);
+    const single = await Site.create({ events: ['match=10'], kiosks: 1 });
     try {
       const deep = path.join(single.folder, 'a'.repeat(60), 'b'.repeat(60));
       await mkdir(deep, { recursive: true });
-      await single.start(1, deep);
-      const run = await single.program('client', [
-        '1',
-        '--site',
-        single.siteFile,
-        '--data',
-        deep,
-        '--json',
-        'buy',
-        '1',
-        '--timeout',
-        '20000',
-      ]);
-      expect(run.answers[0]).toMatchObject({ ok: true, tickets: [1] });
+      await single.start(1, { args: ['--data', deep] });
+      const run = await single.program('client', [...single.kioskArgs(1, deep), '--json', 'buy', '1', '--timeout', '20000']);
+      expect(run.responses[0]).toMatchObject({ ok: true, tickets: [1] });
     } finally {
       await single.remove();
     }
@@ -331,12 +327,13 @@ describe('a power cut', () => {
   `;
 
   it('loses no acknowledged sale', { timeout: 120_000 }, async (context) => {
-    const single = await Processes.make(['match=1000'], 1, 1);
+    const single = await Site.create({ events: ['match=1000'], kiosks: 1 });
     try {
       const work = path.join(single.folder, 'disk');
       await mkdir(work);
-      const ran = await inPrivateNamespace(SCRIPT, [work, PROGRAMS, process.execPath, single.siteFile]);
-      if (ran === null) skipBecause(context, 'needs root: it mounts a file system of its own');
+      const mounts = await Namespace.open();
+      if (typeof mounts === 'string') skipBecause(context, mounts);
+      await mounts.run(SCRIPT, work, PROGRAMS, process.execPath, single.siteFile).finally(() => mounts.close());
       const count = Number(await readFile(path.join(work, 'count'), 'utf8'));
       const acks = (await readFile(path.join(work, 'acks'), 'utf8'))
         .split('\n')

@@ -5,20 +5,19 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { StatusResponse } from '../../shared/commands/status';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
-import { level } from './testing/level';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 /** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
 
 const POLL = { timeout: 60_000, interval: 50 };
 
-let site: Processes;
+let site: Site;
 let sold: BuyResponse;
 let reserve: string;
 let codes: string[];
 
 const status = async (kiosk: number) => (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
-const start = (...kiosks: number[]) => Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
+const start = (...kiosks: number[]) => site.startAll(kiosks);
 const buy = (kiosk: number, n: number, id: string) => site.ask(kiosk, { op: 'buy', items: [{ n }], id });
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
 
@@ -34,13 +33,13 @@ async function othersGoOn(): Promise<void> {
 }
 
 beforeEach(async () => {
-  site = await Processes.make(['match=200:1200'], 3);
+  site = await Site.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
   await start(1, 2, 3);
   await expect.poll(async () => (await status(3)).reserves?.length, POLL).toBe(3);
-  await level(site, [1, 2, 3]);
+  await site.converge([1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
-  sold = await site.insist<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
+  sold = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
   reserve = (await status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
   const secret = await saleSecret(site, 3, 'first');
   codes = [];
@@ -88,13 +87,13 @@ describe('a reserve', { timeout: 180_000 }, () => {
 
     await start(1, 2);
     await expect.poll(async () => (await status(1)).warnings.join(), POLL).toContain(`write-off ${reserve}`);
-    await site.insist(1, { op: 'change', change: 'readmit', kiosk: 3 });
+    await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await typed(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
     expect(await typed(1, line)).toContain(`sale ${sold.sale}`);
     expect(await typed(1, line)).toContain('no new sales');
     expect(await typed(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(/7 of match .* back, 1 of match .* out of sale/);
-    expect((await level(site, [1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
+    expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
     expect((await status(1)).warnings).toEqual([]);
   });
 
@@ -117,13 +116,13 @@ describe('a reserve', { timeout: 180_000 }, () => {
     await rm(site.data(3), { recursive: true });
     await site.program('restore', [backup, '3', '--nothing-since', ...place]);
     await start(3);
-    await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
+    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
     expect(await buy(3, 2, 'first')).toMatchObject({ sale: sold.sale, tickets: sold.tickets });
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
     await rm(site.data(1), { recursive: true });
     await start(1);
     await typed(3, 'add_kiosk 1');
-    expect((await level(site, [1, 3])).state.events).toMatchObject([{ sold: 3 }]);
+    expect((await site.converge([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
   });
 
   it('admits nobody after `site stolen`, and stays out of sale', async () => {
@@ -137,7 +136,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
     await expect
       .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }), POLL)
       .toMatchObject({ said: { code: 'not_reported_by' } });
-    expect((await level(site, [1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
+    expect((await site.converge([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
   });
 });
 
@@ -146,7 +145,7 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
   async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
     await startThird();
     await expect.poll(async () => (await status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
-    await Promise.all([3, 1, 2].map((kiosk) => site.end(kiosk)));
+    await site.endAll([3, 1, 2]);
     await startThird();
     expect(await buy(3, 1, 'twice')).toMatchObject({ ok: false });
     await expect.poll(async () => (await status(3)).notSelling, POLL).toMatch(reason);
@@ -154,23 +153,23 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
 
   async function expectToSellOfflineAgain(): Promise<void> {
     await expect.poll(async () => (await status(3)).reserve, POLL).toMatchObject({ unreported: [], left: [{ n: 10 }] });
-    await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
+    await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
     await Promise.all([site.end(1), site.end(2)]);
     await site.end(3, 'SIGTERM');
     await start(3);
-    expect(await site.insist(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
+    expect(await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'offline' })).toMatchObject({ unreported: true });
   }
 
   it('after it has heard of its removal, until it is added again', async () => {
     await othersGoOn();
-    await site.insist(1, { op: 'change', change: 'remove', kiosk: 3 });
+    await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
     expect(await typed(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
 
     await start(1, 2);
-    await site.insist(1, { op: 'add_kiosk', kiosk: 3 });
+    await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
     await expectToSellOfflineAgain();
   });
 
@@ -180,7 +179,7 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
     await site.end(3);
     await site.program('site', ['stolen', site.siteFolder, '3']);
     await start(1, 2);
-    await expectToRemember(/revoked/, () => site.start(3, site.data(3), ['--site', path.join(oldFiles, 'site.json')]));
+    await expectToRemember(/revoked/, () => site.start(3, { args: ['--site', path.join(oldFiles, 'site.json')] }));
 
     await site.end(3);
     await site.program('site', ['renew', site.siteFolder, '--kiosk', '3']);
@@ -191,12 +190,12 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
   it('after it has heard of a newer generation, until it rejoins', async () => {
     await site.end(3);
     await start(1);
-    await site.insist(1, { op: 'recover', site: 'test', nothingSince: true });
+    await site.askUntilOk(1, { op: 'recover', site: 'test', nothingSince: true });
     await expectToRemember(/generation 2/);
 
     await site.end(3);
-    await Promise.all([start(1), site.start(3, site.data(3), ['--rejoin'])]);
-    await site.insist(1, { op: 'add_kiosk', kiosk: 3 });
+    await Promise.all([start(1), site.start(3, { args: ['--rejoin'] })]);
+    await site.askUntilOk(1, { op: 'add_kiosk', kiosk: 3 });
     await expectToSellOfflineAgain();
   });
 });

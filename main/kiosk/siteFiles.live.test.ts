@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { open, rename } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site file hangs', { timeout: 60_000 }, async () => {
-  const site = await Processes.make(undefined, 1, 1);
+  const site = await Site.create({ kiosks: 1 });
   onTestFinished(() => site.remove());
   await site.start(1);
-  await site.insist(1, { op: 'buy', items: [{ n: 1 }], id: 'before' });
+  await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'before' });
   execFileSync('mkfifo', [`${site.siteFile}.pipe`]);
   await rename(`${site.siteFile}.pipe`, site.siteFile);
   // This resolves when the kiosk has begun to read.

@@ -3,13 +3,13 @@ import type { Response } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import { Lines, type Quality } from '../../e2e/harness/slowNetwork';
-import { cast, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
+import { SlowNetwork, type LinkQuality } from '../../e2e/harness/slowNetwork';
+import { byRole, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
 
 /** Each kiosk's link. A round trip crosses it four times. */
-const NETWORKS: readonly { readonly name: string; readonly line: Quality; readonly from1?: Quality }[] = [
+const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; readonly from1?: LinkQuality }[] = [
   { name: 'a round trip of 400 ms', line: { delayMs: 100 } },
   { name: 'one of 800 to 1,000 ms', line: { delayMs: 200, jitterMs: 50 } },
   { name: 'one of 2 s', line: { delayMs: 500 } },
@@ -28,12 +28,12 @@ afterEach(async () => {
 });
 
 async function openSite(context: TestContext) {
-  const lines = await Lines.open(THREE);
-  if (typeof lines === 'string') return skipBecause(context, lines);
-  const site = await DiskSite.make(null);
-  open.push({ close: () => site.remove().then(() => lines.close()) });
-  await site.place(lines);
-  return { lines, site, start: (kiosk: number) => site.start(kiosk, { wrapper: lines.on(kiosk) }) };
+  const network = await SlowNetwork.open(THREE);
+  if (typeof network === 'string') return skipBecause(context, network);
+  const site = await DiskSite.make();
+  open.push({ close: () => site.remove().then(() => network.close()) });
+  await site.placeOn(network);
+  return { network, site };
 }
 
 async function statusOf(site: DiskSite, kiosk: number): Promise<StatusResponse> {
@@ -42,17 +42,17 @@ async function statusOf(site: DiskSite, kiosk: number): Promise<StatusResponse> 
 
 it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', { timeout: 180_000 }, async (context) => {
   const tryOut = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
-    const { lines, site, start } = await openSite(context);
-    for (const kiosk of THREE) lines.set(kiosk, line);
-    lines.set(1, from1, ['from']);
+    const { network, site } = await openSite(context);
+    for (const kiosk of THREE) network.set(kiosk, line);
+    network.set(1, from1, ['from']);
     const sellAt = async (kiosk: number) => {
       const id = site.newId();
       await expect.poll(() => site.buy(kiosk, id, SALE_MS), { ...POLL, message: `${name}, kiosk ${kiosk}` }).toMatchObject({ ok: true });
     };
-    await Promise.all(THREE.map(start));
+    await site.startAll(THREE);
     await Promise.all(THREE.map(sellAt));
-    const [leader, ...others] = await cast(site, THREE, 'leader');
-    await site.kiosk(leader).end('SIGKILL');
+    const [leader, ...others] = await byRole(site, THREE, 'leader');
+    await site.end(leader);
     await Promise.all(others.map(sellAt));
     const { ballot } = await statusOf(site, others[0]!);
     expect(Number(ballot.split('.')[0]), name).toBeLessThanOrEqual(ROUNDS_MAX);
@@ -63,15 +63,15 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
 it('a kiosk that was off catches up over a slow link and says so, while the others sell', {
   timeout: 180_000,
 }, async (context) => {
-  const { lines, site, start } = await openSite(context);
-  await Promise.all(THREE.map(start));
+  const { network, site } = await openSite(context);
+  await site.startAll(THREE);
   await sellsAt(site, 3);
-  await site.kiosk(3).end('SIGKILL');
+  await site.end(3);
   await sellUpTo(site, 1, 2_500, 2);
   const { applied } = await statusOf(site, 1);
-  lines.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
-  const first = lines.received(3);
-  await start(3);
+  network.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
+  const first = network.received(3);
+  await site.start(3);
   const responses: Response[] = [];
   const sellAndLook = async () => {
     responses.push(await site.buy(3));
@@ -80,21 +80,21 @@ it('a kiosk that was off catches up over a slow link and says so, while the othe
   await expect.poll(sellAndLook, POLL).toBeGreaterThanOrEqual(applied);
   const isBehind = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
   expect(responses).toContainEqual(expect.objectContaining(isBehind));
-  expect(lines.received(3) - first).toBeLessThan(2_000_000);
+  expect(network.received(3) - first).toBeLessThan(2_000_000);
 
   // It needs a snapshot now, and the site needs its vote before the snapshot has arrived.
-  await site.kiosk(3).end('SIGKILL');
+  await site.end(3);
   await sellUpTo(site, 1, 17_000, 20);
-  lines.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
-  const second = lines.received(3);
-  const returned = await start(3);
-  await expect.poll(() => lines.received(3) - second, POLL).toBeGreaterThan(200_000);
-  await site.kiosk(2).end('SIGKILL');
+  network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
+  const second = network.received(3);
+  const returned = await site.start(3);
+  await expect.poll(() => network.received(3) - second, POLL).toBeGreaterThan(200_000);
+  await site.end(2);
   await sellsAt(site, 1);
-  expect(await returned.said(/far behind and continues from the state of slot/)).not.toBeNull();
-  expect(lines.received(3) - second).toBeLessThan(4_000_000);
+  expect(await returned.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
+  expect(network.received(3) - second).toBeLessThan(4_000_000);
   // The older history comes last.
-  lines.set(3, {});
+  network.set(3, {});
   await expect.poll(async () => (await site.show(3)).firstSlot, POLL).toBe(1);
   await checkBooks(site, [1, 3]);
 });

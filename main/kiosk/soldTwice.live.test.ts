@@ -12,15 +12,15 @@ import { skipBecause } from '../../shared/testing/skip';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
-import { DiskSite, type Launch } from '../../e2e/harness/diskSite';
-import { PrivateHosts } from '../../e2e/harness/hosts';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { Hosts } from '../../e2e/harness/hosts';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
-import { Processes } from '../../e2e/harness/site';
-import { checkBooks, PATIENCE, sell, sellsAt, THREE } from '../../e2e/harness/sales';
+import { type LaunchOptions, Site } from '../../e2e/harness/site';
+import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** A machine whose clock is an hour behind. */
-const LATE_CLOCK: Launch = {
-  environment: {
+const LATE_CLOCK: LaunchOptions = {
+  env: {
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent('const now = Date.now; Date.now = () => now() - 3_600_000')}`,
   },
 };
@@ -30,16 +30,16 @@ const LATE_CLOCK: Launch = {
 let site: DiskSite;
 afterEach(() => site?.remove());
 
-async function started(hosts: PrivateHosts | null = null): Promise<void> {
-  site = await DiskSite.make(null);
-  if (hosts !== null) await site.place(hosts);
-  await Promise.all(THREE.map((kiosk) => site.start(kiosk, hosts === null ? {} : { wrapper: hosts.on(kiosk) })));
+async function started(hosts: Hosts | null = null): Promise<void> {
+  site = await DiskSite.make();
+  if (hosts !== null) await site.placeOn(hosts);
+  await site.startAll(THREE);
   for (const kiosk of THREE) await sellsAt(site, kiosk);
 }
 
 /** Starts three kiosks, each on a host that can be cut off. */
-async function startedApart(context: TestContext): Promise<PrivateHosts> {
-  const hosts = await PrivateHosts.open(THREE);
+async function startedApart(context: TestContext): Promise<Hosts> {
+  const hosts = await Hosts.open(THREE);
   if (typeof hosts === 'string') skipBecause(context, hosts);
   context.onTestFinished(() => hosts.close());
   await started(hosts);
@@ -47,8 +47,8 @@ async function startedApart(context: TestContext): Promise<PrivateHosts> {
 }
 
 /** Makes data folders of three kiosks of one site with different logs. */
-async function foundApart(processes: Processes, buyers: readonly string[]): Promise<void> {
-  const { uid, kiosks, events } = JSON.parse(await readFile(processes.siteFile, 'utf8')) as SiteFile;
+async function foundApart(processes: Site, buyers: readonly string[]): Promise<void> {
+  const { uid, kiosks, events } = await processes.readSite();
   const stores = await Promise.all(
     THREE.map((kiosk) => Store.open({ folder: processes.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
@@ -78,7 +78,7 @@ async function lead(kiosk: number): Promise<void> {
     .poll(async () => {
       await site.ask(2, { op: 'change', change: 'leader', kiosk });
       return ((await site.ask(kiosk, { op: 'status' })) as StatusResponse).leader;
-    }, PATIENCE)
+    }, POLL)
     .toBe(kiosk);
 }
 
@@ -96,52 +96,52 @@ async function written(folder: string): Promise<string> {
 describe('nothing is sold twice', { timeout: 90_000 }, () => {
   it("after a kiosk's data folder was replaced by an older copy, while all other kiosks were down", async () => {
     await started();
-    await site.kiosk(2).end('SIGKILL');
+    await site.end(2);
     const copy = path.join(path.dirname(site.data(2)), 'copy');
     await cp(site.data(2), copy, { recursive: true, preserveTimestamps: true, filter: (file) => !file.endsWith('.sock') });
     await site.start(2);
-    await site.kiosk(3).end('SIGKILL');
+    await site.end(3);
     await sellsAt(site, 2);
     await sell(site, 1, 4);
-    await Promise.all([1, 2].map((kiosk) => site.kiosk(kiosk).end('SIGKILL')));
+    await site.endAll([1, 2]);
     for (const name of await readdir(site.data(2))) await rm(path.join(site.data(2), name), { recursive: true });
     await cp(copy, site.data(2), { recursive: true, preserveTimestamps: true });
 
-    await Promise.all([2, 3].map((kiosk) => site.start(kiosk)));
-    expect(site.kiosk(2).lines.join()).toMatch(/was put back from a copy.*change readmit 2/);
+    await site.startAll([2, 3]);
+    expect(site.process(2).lines.join()).toMatch(/was put back from a copy.*change readmit 2/);
     // Kiosk 3 alone is no majority, and kiosk 2 no longer votes.
     expect(await site.buy(3, 'too-early')).toMatchObject({ ok: false, reason: 'no_majority' });
     site.unknown.delete('too-early');
     await site.start(1);
-    expect(await site.client(1, 'change', 'readmit', '2')).toMatchObject({ status: 0 });
+    expect(await site.client(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
     for (const kiosk of THREE) await sellsAt(site, kiosk);
     await checkBooks(site, THREE);
   });
 
   it('by a kiosk that was only cut off when it was recovered: it stops, and the majority continues', async (context) => {
     const hosts = await startedApart(context);
-    await hosts.cut(3);
-    await expect.poll(() => site.ask(3, { op: 'status' }), PATIENCE).toMatchObject({ majority: false });
+    await hosts.unplug(3);
+    await expect.poll(() => site.ask(3, { op: 'status' }), POLL).toMatchObject({ majority: false });
     await sellsAt(site, 1);
     await sell(site, 1, 3);
     // The operator knows of no other tickets.
-    expect(await site.client(3, 'recover', 'test', 'match=3')).toMatchObject({ status: 0 });
+    expect(await site.client(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
     await sell(site, 3, 3);
     await sell(site, 2, 3);
     numbers();
 
-    await hosts.mend(3);
+    await hosts.plugIn(3);
     await expect
-      .poll(() => site.ask(3, { op: 'status' }), PATIENCE)
+      .poll(() => site.ask(3, { op: 'status' }), POLL)
       .toMatchObject({
         role: 'faulty',
         problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
       });
     for (const kiosk of [1, 2]) await sell(site, kiosk, 2);
     numbers();
-    await site.kiosk(3).end('SIGTERM');
-    await site.start(3, { wrapper: hosts.on(3), more: ['--rejoin'] });
-    expect(await site.client(1, 'change', 'readmit', '3')).toMatchObject({ status: 0 });
+    await site.end(3, 'SIGTERM');
+    await site.start(3, { args: ['--rejoin'] });
+    expect(await site.client(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
     await sellsAt(site, 3);
     numbers();
   });
@@ -149,18 +149,18 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
   it('by a leader that was cut off during a sale and then recovered, also if all are restarted before they meet', async (context) => {
     const hosts = await startedApart(context);
     await lead(3);
-    await hosts.cut(3);
+    await hosts.unplug(3);
     expect(await site.buy(3, 'open', 1_000)).toMatchObject({ ok: false, reason: 'timeout' });
-    await expect.poll(() => site.ask(3, { op: 'status' }), PATIENCE).toMatchObject({ majority: false });
+    await expect.poll(() => site.ask(3, { op: 'status' }), POLL).toMatchObject({ majority: false });
     await sellsAt(site, 1);
-    expect(await site.client(3, 'recover', 'test', 'match=4')).toMatchObject({ status: 0 });
+    expect(await site.client(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
     expect(await site.buy(3, 'open')).toMatchObject({ ok: true });
     await sellsAt(site, 1);
-    await Promise.all(THREE.map((kiosk) => site.kiosk(kiosk).end('SIGKILL')));
-    await hosts.mend(3);
-    await Promise.all(THREE.map((kiosk) => site.start(kiosk, { wrapper: hosts.on(kiosk) })));
+    await site.endAll(THREE);
+    await hosts.plugIn(3);
+    await site.startAll(THREE);
     await expect
-      .poll(() => site.ask(3, { op: 'status' }), PATIENCE)
+      .poll(() => site.ask(3, { op: 'status' }), POLL)
       .toMatchObject({ role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
     for (const kiosk of [1, 2]) await sellsAt(site, kiosk);
     numbers();
@@ -168,17 +168,17 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
 
   it('by lost members that come back, even if the clock was an hour behind at the recovery', async () => {
     await started();
-    await Promise.all(THREE.map((kiosk) => site.kiosk(kiosk).end('SIGKILL')));
+    await site.endAll(THREE);
     await site.start(1, LATE_CLOCK);
-    expect(await site.client(1, 'recover', 'test', 'match=0')).toMatchObject({ status: 0 });
+    expect(await site.client(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
     await sellsAt(site, 1);
-    await site.kiosk(1).end('SIGKILL');
+    await site.end(1);
     await site.start(1);
     await sellsAt(site, 1);
-    await Promise.all([2, 3].map((kiosk) => site.start(kiosk)));
+    await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
       await expect
-        .poll(() => site.ask(kiosk, { op: 'status' }), PATIENCE)
+        .poll(() => site.ask(kiosk, { op: 'status' }), POLL)
         .toMatchObject({ problem: expect.stringMatching(/after a recovery without kiosk/) });
     await sell(site, 1, 2);
     numbers();
@@ -187,18 +187,18 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
     const reason = await withoutStrace();
     if (reason !== null) skipBecause(context, reason);
-    site = await DiskSite.make(null);
+    site = await DiskSite.make();
     await Promise.all([site.start(1, slowFile(path.join(site.data(1), 'journal-000001.db'), 400)), site.start(2), site.start(3)]);
     for (const kiosk of THREE) await sellsAt(site, kiosk);
     await lead(1);
     for (let sale = 0; sale < 3; sale += 1) await sellsAt(site, 1);
     // The journal still waits for the disk, but the history already has the sale.
-    await expect.poll(() => written(path.join(site.data(1), 'archive')), PATIENCE).toContain([...site.sold.keys()].at(-1));
-    await Promise.all(THREE.map((kiosk) => site.kiosk(kiosk).end('SIGKILL')));
+    await expect.poll(() => written(path.join(site.data(1), 'archive')), POLL).toContain([...site.sold.keys()].at(-1));
+    await site.endAll(THREE);
     numbers();
 
     await site.start(1);
-    expect(await site.client(1, 'recover', 'test', 'match=1')).toMatchObject({ status: 0 });
+    expect(await site.client(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
     const later = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(later).toHaveLength(2);
     numbers();
@@ -209,37 +209,37 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
 
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
     await started();
-    await Promise.all(THREE.map((kiosk) => site.kiosk(kiosk).end('SIGKILL')));
+    await site.endAll(THREE);
     // As if a disk was not mounted.
     for (const kiosk of THREE) await rename(site.data(kiosk), `${site.data(kiosk)}-old`);
-    await Promise.all(THREE.map((kiosk) => site.start(kiosk)));
+    await site.startAll(THREE);
     await expect
-      .poll(() => site.buy(1, 'lost'), PATIENCE)
+      .poll(() => site.buy(1, 'lost'), POLL)
       .toMatchObject({ ok: false, message: expect.stringMatching(/neither here nor at a kiosk that is reached/) });
-    await site.kiosk(1).end('SIGTERM');
+    await site.end(1, 'SIGTERM');
     await rm(site.data(1), { recursive: true });
-    expect(await site.program('restore', `${site.data(3)}-old`, '1', '--data', site.data(1), '--sold-up-to', 'match=3')).toMatchObject({
+    expect(await site.program('restore', [`${site.data(3)}-old`, ...site.kioskArgs(1), '--sold-up-to', 'match=3'])).toMatchObject({
       status: 0,
     });
     await site.start(1);
     for (const kiosk of [2, 3]) {
-      await expect.poll(() => site.client(1, 'add_kiosk', String(kiosk)), PATIENCE).toMatchObject({ status: 0 });
+      await expect.poll(() => site.client(1, ['add_kiosk', String(kiosk)]), POLL).toMatchObject({ status: 0 });
       await sellsAt(site, kiosk);
     }
     numbers();
   });
 
   it('by kiosks with different states: the wrong one stops, also after a restart', async () => {
-    const processes = await Processes.make(['match=100:1200'], 3);
+    const processes = await Site.create({ kiosks: 3 });
     try {
       await foundApart(processes, ['ann', 'ben', 'ben']);
-      await Promise.all(THREE.map((kiosk) => processes.start(kiosk)));
-      expect(await processes.gone(1)).toBe(FATAL_STATUS);
-      expect(processes.words(1)).toMatch(/a majority of the members holds another state at slot 64/);
+      await processes.startAll(THREE);
+      expect(await processes.process(1).ended).toBe(FATAL_STATUS);
+      expect(processes.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);
       await processes.start(1);
-      expect(processes.words(1)).toMatch(/The data were put aside in .*change readmit 1/);
-      await expect.poll(() => processes.ask(2, { op: 'change', change: 'readmit', kiosk: 1 }), PATIENCE).toMatchObject({ ok: true });
-      await expect.poll(() => processes.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'on' }), PATIENCE).toMatchObject({ ok: true });
+      expect(processes.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
+      await expect.poll(() => processes.ask(2, { op: 'change', change: 'readmit', kiosk: 1 }), POLL).toMatchObject({ ok: true });
+      await expect.poll(() => processes.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'on' }), POLL).toMatchObject({ ok: true });
       expect(
         await processes.program('audit', [...THREE.map((kiosk) => processes.data(kiosk)), '--site', processes.siteFile]),
       ).toMatchObject({

@@ -4,16 +4,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Processes } from '../../e2e/harness/site';
+import { Site } from '../../e2e/harness/site';
 
 /** Who can link with a running site, and what other users of the machine can read. */
 
 const POLL = { timeout: 40_000, interval: 100 };
 const SLOW = { timeout: 120_000 };
 
-let site: Processes;
+let site: Site;
 beforeEach(async () => {
-  site = await Processes.make(['match=1000:1200']);
+  site = await Site.create({ events: ['match=1000:1200'] });
 });
 afterEach(() => site.remove());
 
@@ -26,7 +26,7 @@ async function status(kiosk: number): Promise<StatusResponse> {
 }
 
 async function open(): Promise<void> {
-  await Promise.all([1, 2, 3].map((kiosk) => site.start(kiosk)));
+  await site.startAll([1, 2, 3]);
   for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
 }
 
@@ -50,7 +50,7 @@ describe('a stolen kiosk', () => {
     await rm(site.data(3), { recursive: true });
     await site.start(3);
     await expect
-      .poll(() => site.words(1) + site.words(2), POLL)
+      .poll(() => site.stderr(1) + site.stderr(2), POLL)
       .toMatch(/kiosk 3 was removed from the site at slot \d+; add it again with add_kiosk 3/);
     await expect.poll(() => status(3), POLL).toMatchObject({ role: 'removed', connected: [], applied: 0 });
     expect(known).toBeGreaterThan(0);
@@ -65,7 +65,7 @@ describe('a stolen kiosk', () => {
   it('is excluded by site stolen, also with an older certificate or after it was replaced', SLOW, async () => {
     const stolen = path.join(site.folder, 'stolen');
     await cp(site.siteFolder, stolen, { recursive: true });
-    const thief = () => site.start(3, site.data(3), ['--site', path.join(stolen, 'site.json')]);
+    const thief = () => site.start(3, { args: ['--site', path.join(stolen, 'site.json')] });
     await Promise.all([site.start(1), site.start(2), thief()]);
     for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
     const tool = (...args: string[]) => site.program('site', args);
@@ -77,7 +77,7 @@ describe('a stolen kiosk', () => {
 
     await site.end(3);
     expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
-    await site.start(3, path.join(site.folder, 'replacement'));
+    await site.start(3, { args: ['--data', path.join(site.folder, 'replacement')] });
     expect(await change(2, 'add', 3)).toMatchObject({ ok: true, members: [1, 2, 3] });
     await site.end(3);
 

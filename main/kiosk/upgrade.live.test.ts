@@ -12,10 +12,10 @@ import { APP_VERSION } from '../../shared/version';
 import { audit } from '../operator/audit';
 import { openSource, type Source } from '../operator/source';
 import { bundle } from './testing/bundle';
-import { keptProgram, keptSite, type LocalizedMessage } from './testing/keptRelease';
-import { level } from './testing/level';
+import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
-import { PROGRAMS, type Processes } from '../../e2e/harness/site';
+import { PROGRAMS } from '../../e2e/harness/process';
+import type { Site } from '../../e2e/harness/site';
 
 /** From the kept release, with the data that it wrote, to the current sources. */
 
@@ -31,8 +31,8 @@ const CALM_TIMES = 10;
 const PAUSE_MS = 20;
 const UPDATE = /update this kiosk/;
 
-let site: Processes;
-let said: LocalizedMessage;
+let site: Site;
+let said: RecordedResponses;
 afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
@@ -94,7 +94,7 @@ class Clerk {
 
 async function start(programs: string, kiosks: readonly number[] = KIOSKS): Promise<void> {
   site.programs = programs;
-  await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
+  await site.startAll(kiosks);
 }
 
 /** Sold tickets of the match. */
@@ -104,7 +104,7 @@ function sold({ state }: ShowResponse): number {
 
 /** The versions of commands that a kiosk's log has allowed. */
 async function versions(kiosk: number) {
-  return (await site.insist<ShowResponse>(kiosk, { op: 'show' })).log
+  return (await site.askUntilOk<ShowResponse>(kiosk, { op: 'show' })).log
     .filter(({ kind }) => kind === 'version')
     .map(({ version }) => version);
 }
@@ -114,12 +114,12 @@ describe('the kept release', () => {
     ({ site, said } = await keptSite());
     // Two are enough to sell.
     await start(PROGRAMS, [1, 2]);
-    const { state, log } = await level(site, [1, 2]);
+    const { state, log } = await site.converge([1, 2]);
     expect(log.slice(0, said.show.log.length)).toMatchObject(said.show.log);
     expect(state).toMatchObject({ events: said.show.state.events, members: said.show.state.members });
     expect(await site.ask(1, { op: 'refunds' })).toMatchObject(said.refunds);
     expect(await site.ask(2, { op: 'admit', code: said.code, gate: 'match' })).toMatchObject({ ok: true });
-    await site.insist(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
+    await site.askUntilOk(1, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'now' });
     // Reserves wait until the third kiosk is known to understand them.
     const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
     expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
@@ -132,14 +132,14 @@ describe('the kept release', () => {
     ({ site, said } = await keptSite());
     const [old, next] = await Promise.all([keptProgram(path.join(site.folder, 'old')), nextRelease(path.join(site.folder, 'next'))]);
     await start(old);
-    const before = sold(await level(site, KIOSKS));
+    const before = sold(await site.converge(KIOSKS));
     const note = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
     await expect.poll(() => clerk.sold, POLL).toBeGreaterThan(CALM_SALES);
     const calmGapMs = clerk.longestGapMs;
 
     const lead = async (kiosk: number) => {
-      await site.insist(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
+      await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
       return expect.poll(async () => (await status(1)).leader, POLL).toBe(kiosk);
     };
     for (const kiosk of KIOSKS) {
@@ -151,7 +151,7 @@ describe('the kept release', () => {
       if (kiosk === 3) {
         // An old kiosk that is far behind learns the state from a snapshot of the next program.
         await start(old, [5]);
-        await expect.poll(() => site.words(5), POLL).toContain('continues from the state of slot');
+        await expect.poll(() => site.stderr(5), POLL).toContain('continues from the state of slot');
       }
       await start(next, [kiosk]);
       await expect.poll(() => status(kiosk), POLL).toMatchObject({ version: NEXT.app, majority: true });
@@ -172,7 +172,7 @@ describe('the kept release', () => {
     expect(clerk.refusals).toEqual([]);
     process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
     expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, CALM_TIMES * calmGapMs));
-    const after = await level(site, KIOSKS);
+    const after = await site.converge(KIOSKS);
     expect(sold(after)).toBeGreaterThanOrEqual(before + clerk.sold);
     expect(sold(after)).toBeLessThanOrEqual(before + clerk.sold + 1);
 
@@ -182,8 +182,8 @@ describe('the kept release', () => {
 
     // The old program says what to do, and disturbs nobody.
     await expect.poll(() => status(5), POLL).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
-    const { sale } = await site.insist<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
-    await site.insist(3, { ...note, sale, id: 'noted' } as Request);
+    const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
+    await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.
     await start(old, [3]).then(

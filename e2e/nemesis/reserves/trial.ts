@@ -139,8 +139,8 @@ async function sellOut(stage: Stage, clients: readonly Client[]): Promise<void> 
   );
 }
 
-async function wasRecalled({ kiosks, links }: Stage): Promise<boolean> {
-  const answer = await links.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
+async function wasRecalled({ kiosks, connections }: Stage): Promise<boolean> {
+  const answer = await connections.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
   return answer.ok && answer.op === 'show' && answer.log.some(({ commands }) => commands.some(({ result }) => result.reason === 'lent'));
 }
 

@@ -3,10 +3,10 @@ import path from 'node:path';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { ticketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
-import type { Processes } from '../../../e2e/harness/site';
+import type { Site } from '../../../e2e/harness/site';
 
 /** The secret in the codes of a sale's tickets. Only the log has it. */
-export async function saleSecret(site: Processes, kiosk: number, requestId: string): Promise<number> {
+export async function saleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
   const texts = await textsIn(site.data(kiosk));
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
 }
@@ -23,8 +23,8 @@ async function textsIn(folder: string, triesLeft = 10): Promise<readonly string[
 }
 
 /** The text of a ticket's QR code, signed with the site's key. */
-export async function encodeTicket(site: Processes, ticket: TicketCode): Promise<string> {
-  const { uid } = await site.editSite((file) => file);
+export async function encodeTicket(site: Site, ticket: TicketCode): Promise<string> {
+  const { uid } = await site.readSite();
   const key = await loadTicketKey(site.siteFolder, 1, uid);
   if (!key.ok) throw new Error(key.message);
   return ticketCode(ticket, key.value);

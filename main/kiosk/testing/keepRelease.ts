@@ -10,10 +10,9 @@ import { commandsIn } from '../../../shared/log/values';
 import { readArchive } from '../../storage';
 import { bundle } from './bundle';
 import { encodeTicket, saleSecret } from './codes';
-import { keep, type LocalizedMessage } from './keptRelease';
-import { level } from './level';
+import { keep, type RecordedResponses } from './keptRelease';
 import { officeDay } from './officeDay';
-import { Processes } from '../../../e2e/harness/site';
+import { Site } from '../../../e2e/harness/site';
 import { fieldsIn, fieldsOf } from './schemaFields';
 
 const MEMBERS = [1, 2, 3];
@@ -25,11 +24,11 @@ export async function keepRelease(): Promise<void> {
   const release = path.join(builds, 'release');
   // The same program, but it makes its snapshots early.
   const hasty = path.join(builds, 'hasty');
-  let site: Processes | null = null;
+  let site: Site | null = null;
   try {
     await Promise.all([bundle('kiosk', release), bundle('site', release)]);
     await bundle('kiosk', hasty, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
-    site = await Processes.make(['match=100000:1200'], GUEST, MEMBERS.length, release);
+    site = await new Site(undefined, release).createFiles({ events: ['match=100000:1200'], kiosks: GUEST, members: MEMBERS.length });
     await keep(site, path.join(release, 'kiosk.js'), await history(site, hasty, release));
   } finally {
     await site?.remove();
@@ -38,17 +37,17 @@ export async function keepRelease(): Promise<void> {
 }
 
 /** Lets the kiosks sell. @returns what they say of it */
-async function history(site: Processes, hasty: string, release: string): Promise<LocalizedMessage> {
+async function history(site: Site, hasty: string, release: string): Promise<RecordedResponses> {
   site.programs = hasty;
   await open(site);
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '2468' };
-  await site.insist(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
+  await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await officeDay(site, 1, 'first');
   await officeDay(site, 2, 'second');
   await site.start(GUEST);
-  await site.insist(1, { op: 'add_kiosk', kiosk: GUEST, id: 'add' });
-  await site.insist(1, { op: 'add_kiosk', kiosk: GUEST, id: 'again' });
-  await site.insist(1, { op: 'change', change: 'remove', kiosk: GUEST, id: 'remove' });
+  await site.askUntilOk(1, { op: 'add_kiosk', kiosk: GUEST, id: 'add' });
+  await site.askUntilOk(1, { op: 'add_kiosk', kiosk: GUEST, id: 'again' });
+  await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: GUEST, id: 'remove' });
   await site.end(GUEST);
   await close(site);
 
@@ -56,18 +55,18 @@ async function history(site: Processes, hasty: string, release: string): Promise
   site.programs = release;
   await open(site);
   await officeDay(site, 3, 'third');
-  await site.insist(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
-  const { sale, requestId, event, tickets } = await site.insist<BuyResponse>(1, {
+  await site.askUntilOk(1, { op: 'change', change: 'leader', kiosk: 2, id: 'leader' });
+  const { sale, requestId, event, tickets } = await site.askUntilOk<BuyResponse>(1, {
     op: 'buy',
     items: [{ n: 1, event: 'match' }],
     id: 'last',
   });
   const [number = 0] = tickets;
-  await site.insist(1, { op: 'print', sale, tickets: [{ event, number }], id: 'print' });
+  await site.askUntilOk(1, { op: 'print', sale, tickets: [{ event, number }], id: 'print' });
   const code = await encodeTicket(site, { sale, event, number, secret: await saleSecret(site, 1, requestId) });
 
-  const { state, log } = await level(site, MEMBERS);
-  const refunds = await site.insist<RefundsResponse>(1, { op: 'refunds' });
+  const { state, log } = await site.converge(MEMBERS);
+  const refunds = await site.askUntilOk<RefundsResponse>(1, { op: 'refunds' });
   await close(site);
   await checkCommands(site.data(1));
   return { show: { state, log }, refunds, code };
@@ -85,10 +84,10 @@ async function checkCommands(data: string): Promise<void> {
   if (missing.length > 0) throw new Error(`use these commands in officeDay.ts: ${missing.join(', ')}`);
 }
 
-async function open(site: Processes): Promise<void> {
-  await Promise.all(MEMBERS.map((kiosk) => site.start(kiosk)));
+async function open(site: Site): Promise<void> {
+  await site.startAll(MEMBERS);
 }
 
-async function close(site: Processes): Promise<void> {
-  await Promise.all(MEMBERS.map((kiosk) => site.end(kiosk, 'SIGTERM')));
+async function close(site: Site): Promise<void> {
+  await site.endAll(MEMBERS, 'SIGTERM');
 }

@@ -12,7 +12,7 @@ import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
-import { Processes } from '../../../e2e/harness/site';
+import { Site } from '../../../e2e/harness/site';
 
 /** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
 
@@ -33,7 +33,7 @@ function dataFile(version: string): string {
 }
 
 /** What the release said of its data. */
-export interface LocalizedMessage {
+export interface RecordedResponses {
   readonly show: Pick<ShowResponse, 'state' | 'log'>;
   readonly refunds: RefundsResponse;
   /** The code of a printed ticket that nobody has used. */
@@ -44,12 +44,12 @@ interface Kept {
   readonly uid: string;
   /** The public key of its tickets. */
   readonly key: string;
-  readonly said: LocalizedMessage;
+  readonly said: RecordedResponses;
   /** The contents of all files, as Latin-1, by their paths from the site's folder. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-export async function keep(site: Processes, program: string, said: LocalizedMessage): Promise<void> {
+export async function keep(site: Site, program: string, said: RecordedResponses): Promise<void> {
   const files: Record<string, string> = {};
   for (const kiosk of KIOSKS) {
     for (const entry of await readdir(site.data(kiosk), { recursive: true, withFileTypes: true })) {
@@ -57,7 +57,7 @@ export async function keep(site: Processes, program: string, said: LocalizedMess
       if (entry.isFile()) files[path.relative(site.folder, file)] = await readFile(file, 'latin1');
     }
   }
-  const { uid } = await site.editSite((file) => file);
+  const { uid } = await site.readSite();
   const kept: Kept = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said, files };
   await writeFile(PROGRAM, brotliCompressSync(await readFile(program)));
   await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(kept)));
@@ -90,8 +90,8 @@ async function mark(file: string, owner: { readonly incarnation: string }): Prom
 }
 
 /** The site of the last release. Its certificates are new, since the old ones would have expired. */
-export async function keptSite(): Promise<{ readonly site: Processes; readonly said: LocalizedMessage }> {
-  const site = await Processes.make();
+export async function keptSite(): Promise<{ readonly site: Site; readonly said: RecordedResponses }> {
+  const site = await Site.create();
   const { said, uid, key } = await keptData(site.folder);
   await site.editSite((file) => ({ ...file, uid }));
   await writeAuthority(site.siteFolder, await createAuthority('test', uid));

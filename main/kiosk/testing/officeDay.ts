@@ -6,7 +6,7 @@ import { parseLine } from '../../../shared/commands/commandLine';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
 import { encodeTicket, saleSecret } from './codes';
-import type { Processes } from '../../../e2e/harness/site';
+import type { Site } from '../../../e2e/harness/site';
 
 type HoldResponse = ResponseTo<HoldResult>;
 
@@ -14,7 +14,7 @@ type HoldResponse = ResponseTo<HoldResult>;
  * A day at the box office, with every command that is written to the log except `change`. All of them must succeed.
  * @param name of the day: part of all ids, so that a site can have several days
  */
-export async function officeDay(site: Processes, kiosk: number, name: string): Promise<void> {
+export async function officeDay(site: Site, kiosk: number, name: string): Promise<void> {
   const ann = `ann-${name}`;
   const gala = `gala-${name}`;
   const rained = `rained-${name}`;
@@ -23,7 +23,7 @@ export async function officeDay(site: Processes, kiosk: number, name: string): P
   function ask<A extends OkResponse>(asked: Request): Promise<A> {
     count += 1;
     const request = changesState(asked.op) ? { id: `${name}-${count}`, clerk: ann, ...asked } : asked;
-    return site.insist<A>(kiosk, request as Request);
+    return site.askUntilOk<A>(kiosk, request as Request);
   }
   function say<A extends OkResponse>(line: string): Promise<A> {
     const parsed = parseLine(line, 'USD');

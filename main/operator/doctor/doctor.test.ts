@@ -13,7 +13,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
 import { startEndpoint } from '../../client/endpoint';
-import { PrivateMounts } from '../../../e2e/harness/mounts';
+import { Namespace } from '../../../e2e/harness/namespace';
 import { createKioskCertificate } from '../../site/authority';
 import { readAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
@@ -216,12 +216,12 @@ describe('the doctor', () => {
   });
 
   it('distinguishes a read-only disk from a wrong user', async (context) => {
-    const mounts = await PrivateMounts.open();
+    const mounts = await Namespace.open();
     if (typeof mounts === 'string') skipBecause(context, mounts);
     closers.push(() => mounts.close());
     await mkdir(data);
     await mounts.run('mount -t tmpfs -o ro,mode=0700 none $1', data);
-    data = mounts.seen(data);
+    data = mounts.fromOutside(data);
     expect(await find('data folder')).toMatchObject({
       state: 'bad',
       what: expect.stringContaining('can only be read'),

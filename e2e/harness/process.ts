@@ -1,0 +1,102 @@
+import { type ChildProcessWithoutNullStreams, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import path from 'node:path';
+import { promisify } from 'node:util';
+
+/** The checkout. */
+export const ROOT = path.resolve(import.meta.dirname, '../..');
+/** The folder with the built programs. */
+export const PROGRAMS = path.join(ROOT, 'out/main');
+
+/** The line that a kiosk prints when it accepts clients. */
+export const READY = /^ready \{/;
+
+const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
+
+/** A program and its arguments. */
+export type Command = readonly string[];
+
+/** Returns the command that starts one of the product's programs, such as `kiosk`, `client` or `site`. */
+export function programCommand(name: string, programs = PROGRAMS): Command {
+  return [process.execPath, path.join(programs, `${name}.js`)];
+}
+
+/**
+ * Runs a command to its end, and returns its standard output.
+ * @throws Error with the properties `stdout` and `stderr` if the exit status is not 0
+ */
+export async function output(...[program = '', ...args]: Command): Promise<string> {
+  return (await promisify(execFile)(program, args, { maxBuffer: OUTPUT_MAX_BYTES })).stdout;
+}
+
+/** Runs one of the product's programs, like `output`. */
+export function runProgram(name: string, ...args: readonly string[]): Promise<string> {
+  return output(...programCommand(name), ...args);
+}
+
+/** A running child process whose output is recorded. */
+export class TestProcess {
+  stdout = '';
+  stderr = '';
+  /** Resolves with the exit status or the name of the signal, once all output has been recorded. */
+  readonly ended: Promise<number | string>;
+  hasEnded = false;
+  private readonly child: ChildProcessWithoutNullStreams;
+  private readonly waiters: (() => void)[] = [];
+
+  /** @param options `input` is the whole standard input */
+  constructor([program = '', ...args]: Command, { input = '', ...options }: SpawnOptionsWithoutStdio & { readonly input?: string } = {}) {
+    this.child = spawn(program, args, options);
+    // A program may end without reading its input.
+    this.child.stdin.on('error', () => undefined).end(input);
+    for (const stream of ['stdout', 'stderr'] as const) {
+      this.child[stream].setEncoding('utf8').on('data', (text: string) => {
+        this[stream] += text;
+        this.wakeWaiters();
+      });
+    }
+    this.ended = once(this.child, 'close').then(([status, signal]) => {
+      this.hasEnded = true;
+      this.wakeWaiters();
+      return status ?? signal;
+    });
+  }
+
+  get pid(): number {
+    return this.child.pid!;
+  }
+
+  /** The complete lines of standard output, followed by those of standard error. */
+  get lines(): readonly string[] {
+    return [this.stdout, this.stderr].flatMap((text) => text.split(/\r?\n/).slice(0, -1));
+  }
+
+  /** Resolves with the first line that matches, or with null if the process ends without one. */
+  async waitForLine(pattern: RegExp): Promise<string | null> {
+    for (;;) {
+      const line = this.lines.find((candidate) => pattern.test(candidate));
+      if (line !== undefined || this.hasEnded) return line ?? null;
+      await new Promise<void>((resolve) => this.waiters.push(resolve));
+    }
+  }
+
+  /** Waits until a kiosk accepts clients. @throws Error with its messages if it ends before that */
+  async waitUntilReady(): Promise<this> {
+    if ((await this.waitForLine(READY)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
+    return this;
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.child.kill(signal);
+  }
+
+  /** Sends a signal, unless the process has ended already, and returns `ended`. */
+  end(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | string> {
+    this.signal(signal);
+    return this.ended;
+  }
+
+  private wakeWaiters(): void {
+    for (const wake of this.waiters.splice(0)) wake();
+  }
+}
