@@ -12,12 +12,19 @@ const chromium: string | null = isFallback() ? findChromium() : null;
 // Tests don't use this machine's printers. One that needs a printer starts its own.
 delete process.env.CUPS_SERVER;
 
+/**
+ * The virtual displays that scripts/test.mjs has started. There is one worker for each, so that no test takes the focus from a window of
+ * another one. Without them, one worker uses the current display.
+ */
+const displays = process.env.QK_DISPLAYS?.split(',') ?? [];
+const display = displays[Number(process.env.TEST_PARALLEL_INDEX)];
+if (display !== undefined) process.env.DISPLAY = display;
+
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
-  // Two cores, several windows a test: one test at a time. What is flaky is told by scripts/test.mjs.
-  workers: 1,
-  fullyParallel: false,
+  workers: Math.max(1, displays.length),
+  // scripts/test.mjs runs failed tests again, and reports them as flaky.
   retries: 0,
   timeout: 90_000,
   expect: { timeout: 15_000 },
@@ -25,7 +32,9 @@ export default defineConfig({
   outputDir: 'test-results/e2e',
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],
   projects: [
-    { name: 'electron', ...(chromium === null ? {} : { grep: /@electron|exploits|packages/ }) },
+    // These tests all build in release/, so only one of them can run at a time.
+    { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1 },
+    { name: 'electron', testIgnore: 'packages/**', ...(chromium === null ? {} : { grep: /@electron|exploits/ }) },
     ...(chromium === null
       ? []
       : [

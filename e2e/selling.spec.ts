@@ -5,6 +5,9 @@ import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './ha
 import { Keys } from './helpers/keys';
 import { whyNoPdfTools, scanCodes, verifyCode, readText } from './helpers/paper';
 
+// `npm test` runs only this file, so its tests are shared among the workers.
+test.describe.configure({ mode: 'parallel' });
+
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
   await cluster.openAll([1, 2, 3]);
   await cluster.selling(1, 2, 3);

@@ -98,12 +98,13 @@ async function vitest(project) {
   return twice((files) => reporting([...args, ...files], file, ofVitest));
 }
 
-/** Runs tests with windows, on a virtual display so that they don't disturb the user's desktop. */
+/** Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop. */
 async function playwright(...which) {
   const file = path.join(RESULTS, 'e2e.json');
-  const display = process.platform === 'linux' ? await startDisplay() : null;
+  const displays = process.platform === 'linux' ? [await startDisplay(), await startDisplay()] : [];
   try {
-    const env = windowEnvironment(display);
+    const env = windowEnvironment(displays[0] ?? null);
+    if (displays.length > 0) env.QK_DISPLAYS = displays.map(({ name }) => name).join();
     const args = [bin('@playwright', 'test', 'cli.js'), 'test'];
     const counts = await twice((files) =>
       reporting([...args, ...(files.length === 0 ? which : ['--last-failed'])], file, ofPlaywright, env),
@@ -112,7 +113,7 @@ async function playwright(...which) {
       counts.skipped.push({ name: 'the page in a current Chromium', reason: 'there is no Chromium here, and the runtime is an old one' });
     return counts;
   } finally {
-    await display?.stop();
+    for (const display of displays) await display.stop();
   }
 }
 
