@@ -65,8 +65,11 @@ export async function tidy(page: Page, name: string): Promise<void> {
 }
 
 async function expectNone(page: Page, name: string, rules: (axe: AxeBuilder) => AxeBuilder): Promise<void> {
+  // By default the builder compiles axe's source twice for each scan, and describes every element that passes. Both are slow.
+  const isLoaded = await page.evaluate(() => 'axe' in window);
+  const axe = new AxeBuilder({ page, ...(isLoaded ? { axeSource: ';' } : {}) }).options({ resultTypes: ['violations'] });
   // Electron has one page per window, so axe must not open another one for its report.
-  const { violations } = await rules(new AxeBuilder({ page }).setLegacyMode()).analyze();
+  const { violations } = await rules(axe.setLegacyMode()).analyze();
   expect
     .soft(
       violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`),
