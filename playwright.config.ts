@@ -26,8 +26,9 @@ export default defineConfig({
   workers: Math.max(1, displays.length),
   // scripts/test.mjs runs failed tests again, and reports them as flaky.
   retries: 0,
-  timeout: 90_000,
-  expect: { timeout: 15_000 },
+  // Up to ten windows share two cores. Only a test that hangs should time out.
+  timeout: 300_000,
+  expect: { timeout: 30_000 },
   forbidOnly: Boolean(process.env.CI),
   outputDir: 'test-results/e2e',
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],

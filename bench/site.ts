@@ -21,7 +21,7 @@ export class Site implements Cluster {
     readonly nodes: readonly number[],
     private readonly checkout = ROOT,
   ) {
-    this.files = new SiteFiles(folder, path.join(checkout, 'out/main'));
+    this.files = new SiteFiles(folder, path.join(ROOT, 'out/main'));
   }
 
   /** Creates the files of a site with this many kiosks. It starts none of them. */

@@ -20,7 +20,6 @@ const step = fc.oneof(
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:0', '--members', '1'] });
 
 test('random clicks never break the page: each has an effect, and everything shown as sold is in the log', async ({ cluster }) => {
-  test.setTimeout(240_000);
   const { page } = await cluster.open(1);
   await cluster.selling(1);
   const errors: string[] = [];

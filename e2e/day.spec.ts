@@ -1,3 +1,4 @@
+import { createManager, go } from './helpers/clerk';
 import { expect } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { likelyCash } from '../renderer/sell/tender';
@@ -9,11 +10,9 @@ import {
   closeFinished,
   closeShift,
   createClerk,
-  createManager,
   dollars,
   fillCart,
   find,
-  go,
   type Line,
   look,
   neverLock,
@@ -98,7 +97,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
     await cluster.openAll(KIOSKS);
     await cluster.selling(...KIOSKS);
-    await createManager(page(1), MANAGER);
+    await createManager(page(1), MANAGER.name, MANAGER.pin);
     await go(page(1), 'Console');
     expect(await type(page(1), 'event create cup --capacity 300 --price adult=18.00,child=7.50,guest=0 --name City cup')).toContain('cup');
     expect(await type(page(1), 'event create concert --capacity 50 --price adult=20 --name Concert')).toContain('concert');

@@ -12,7 +12,6 @@ import { cleanInThemes, tidy } from './helpers/looks';
 
 test.use({ site: SEASON });
 // About thirty dialogs in one window, each in three themes.
-test.describe.configure({ timeout: 300_000 });
 
 test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }, info) => {
   const { app, page } = await openAlone(one);

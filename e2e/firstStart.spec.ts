@@ -11,7 +11,7 @@ import { freePorts } from '../scripts/ports.mjs';
 import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { localized } from '../shared/i18n/messages';
 import { call } from './helpers/api';
-import { createManager } from './helpers/boxOffice';
+import { createManager } from './helpers/clerk';
 import { pageOf } from './harness/chromium';
 import { Cluster, expect, killApp, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
@@ -305,7 +305,7 @@ test(LOCKED, onlyInElectron('it presses keys that the window must refuse'), asyn
   await leave.click();
   await expect(dialog.getByText('no PIN is needed')).toBeVisible();
   await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await createManager(page, { id: 'mia', name: 'Mia', pin: '1111' });
+  await createManager(page, 'Mia', '1111');
   await leave.click();
   await expect.poll(focus).toBe('pin-input');
   await page.keyboard.type('9999');

@@ -5,7 +5,6 @@ import { Keys } from './helpers/keys';
 /** A day without mouse or touch, from the first manager to the Z report. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
-test.describe.configure({ timeout: 180_000 });
 
 test('everything works by keyboard: the focus is visible, stays in dialogs, and returns afterwards', async ({ one }) => {
   const { app, page } = await openAlone(one);

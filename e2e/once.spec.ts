@@ -11,7 +11,6 @@ import { cleanInThemes, tidy } from './helpers/looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
 
-test.describe.configure({ timeout: 300_000 });
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true }).last();
 const dialog = (page: Page) => page.getByRole('dialog').last();

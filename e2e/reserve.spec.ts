@@ -1,3 +1,4 @@
+import { createManager, go } from './helpers/clerk';
 import { readFile } from 'node:fs/promises';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { SiteFile } from '../shared/domain/site';
@@ -5,10 +6,8 @@ import { ask, wholeLog } from './helpers/books';
 import {
   type ShownSale,
   closeShift,
-  createManager,
   dollars,
   fillCart,
-  go,
   look,
   type Order,
   openShift,
@@ -61,7 +60,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   };
 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
-    await createManager(page, ANN);
+    await createManager(page, ANN.name, ANN.pin);
     await openShift(page, FLOAT);
     await go(page, 'Events');
     await page.getByRole('button', { name: 'Edit Match' }).click();

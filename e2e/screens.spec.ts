@@ -24,9 +24,7 @@ const SCREENS: readonly ScreenName[] = [
   'Log',
   'Console',
 ];
-// Each test has twelve screens, and axe is slow on a busy machine.
 test.use({ site: SEASON });
-test.describe.configure({ timeout: 300_000 });
 
 /** A busy evening: long amounts, a hold, a check-in, a partial refund and a pay-out. */
 async function busy(page: Page, printed: boolean): Promise<void> {

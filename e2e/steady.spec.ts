@@ -57,7 +57,6 @@ function hidden(page: Page): Promise<readonly string[]> {
 }
 
 test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', async ({ three }, info) => {
-  test.setTimeout(240_000);
   const { app, page } = three.kiosk(1);
   const first = new Map<string, readonly string[]>();
   const steady = async (when: string) => {

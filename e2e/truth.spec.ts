@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { ALPHA } from '../shared/constants';
 import { execute } from './helpers/api';
-import { resize } from './helpers/clerk';
+import { go, resize } from './helpers/clerk';
 import { type Cluster, expect, result, sell, sellAndDismiss, test } from './harness/cluster';
 import { Keys } from './helpers/keys';
 
@@ -22,10 +22,6 @@ function strip(page: Page) {
 async function look(page: Page) {
   await page.getByRole('button', { name: 'View', exact: true }).click();
   return page.getByRole('dialog', { name: 'Messages' });
-}
-
-async function go(page: Page, screen: 'Sell' | 'Log' | 'Kiosks' | 'Console') {
-  await page.getByRole('navigation').getByRole('button', { name: screen }).click();
 }
 
 async function type(page: Page, line: string, answer: string | RegExp) {

@@ -88,7 +88,6 @@ async function savePicture(pages: readonly Page[], file: string): Promise<void> 
 }
 
 test('a visitor buys, prints, shows, crashes the leader and adds a kiosk, without a terminal', REAL_WINDOWS, async ({ windowOf }, info) => {
-  test.setTimeout(180_000);
   const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
   const [buy, show, kiosks] = pages;
   await expectSideBySide(pages, 455, 0.81);

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { likelyCash } from '../../renderer/sell/tender';
-import { BY_HAND, type ScreenName } from './clerk';
+import { BY_HAND, go } from './clerk';
 
 /** A clerk's actions at a window, and what the window shows. Each action waits until the screen shows its result. */
 
@@ -45,8 +45,6 @@ export interface ShownSale {
   readonly tickets: readonly number[];
 }
 
-export type Screen = ScreenName;
-
 export function totalOf({ lines }: Order): number {
   return lines.reduce((sum, { event, category, n }) => sum + event.prices[category]! * n, 0);
 }
@@ -56,23 +54,8 @@ export function dollars(cents: number): string {
   return new Intl.NumberFormat('en-US', { style: 'currency', currency: 'USD' }).format(cents / 100);
 }
 
-function centsOf(text: string): number {
+function parseCents(text: string): number {
   return Math.round(Number(text.replace(/[^\d.]/g, '')) * 100);
-}
-
-export async function go(page: Page, screen: Screen): Promise<void> {
-  await page.getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
-}
-
-/** Creates the first manager of a new site. */
-export async function createManager(page: Page, { name, pin }: Clerk): Promise<void> {
-  await page.getByRole('button', { name: 'Create a manager' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Create the first manager' });
-  await dialog.getByLabel('Name').fill(name);
-  await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
-  await dialog.getByLabel('Repeat the PIN').fill(pin);
-  await dialog.getByRole('button', { name: 'Create' }).click();
-  await expect(dialog).toBeHidden({ timeout: SLOW_MS });
 }
 
 /** Adds a clerk with the default permissions: sell, print again, let in. */
@@ -213,8 +196,8 @@ async function readSold(page: Page): Promise<ShownSale> {
   });
   return {
     sale: read.sale.replace('Sale ', ''),
-    total: centsOf(read.total),
-    change: centsOf(read.change),
+    total: parseCents(read.total),
+    change: parseCents(read.change),
     tickets: read.tickets.flatMap(numbersIn),
   };
 }
@@ -265,8 +248,8 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
   const change = /given, ([\d.]+) back/.exec(answer)?.[1] ?? '0';
   return {
     sale,
-    total: centsOf(total),
-    change: centsOf(change),
+    total: parseCents(total),
+    change: parseCents(change),
     tickets: tickets.split(' + ').flatMap((part) => numbersIn(/tickets? ([\d, -]+)/.exec(part)![1]!)),
   };
 }

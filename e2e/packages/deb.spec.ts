@@ -126,7 +126,7 @@ async function system(...command: readonly string[]): Promise<string> {
   return output(program, ...args);
 }
 
-test.describe.configure({ mode: 'serial', timeout: 300_000 });
+test.describe.configure({ mode: 'serial' });
 test.skip(SKIP !== null, SKIP ?? '');
 
 let site: Installed;

@@ -24,7 +24,7 @@ const FUSES: Readonly<Record<keyof typeof FuseV1Options, boolean>> = {
 const FUSE_ON = '1'.charCodeAt(0);
 const ICON_SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 
-test.describe.configure({ mode: 'serial', timeout: 240_000 });
+test.describe.configure({ mode: 'serial' });
 test.skip(process.platform !== 'linux', 'the packages of this system are tested on Linux');
 
 let copy: TestedCopy;
