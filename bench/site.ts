@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Site as SiteFiles } from '../e2e/harness/site';
-import type { Connection } from '../main/client/connection';
 import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
 import { waitFor } from './system';

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { test as base, type Page } from '@playwright/test';
+import { Cluster, expect, result, SEASON } from './harness/cluster';
 import { saveSettings } from './helpers/api';
 import { BY_HAND, openAlone, resize } from './helpers/clerk';
-import { Cluster, expect, result, SEASON } from './harness/cluster';
 import { tidy } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */

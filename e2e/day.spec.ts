@@ -1,11 +1,10 @@
-import { createManager, go } from './helpers/clerk';
 import { expect } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { likelyCash } from '../renderer/sell/tender';
+import { type Cluster, result, test } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, wholeLog } from './helpers/books';
 import {
-  type ShownSale,
   type Clerk,
   closeFinished,
   closeShift,
@@ -26,6 +25,7 @@ import {
   printTo,
   readAnswers,
   type ShiftPaper,
+  type ShownSale,
   SLOW_MS,
   scan,
   sellAndPrint,
@@ -35,7 +35,7 @@ import {
   type,
   typeSale,
 } from './helpers/boxOffice';
-import { type Cluster, result, test } from './harness/cluster';
+import { createManager, go } from './helpers/clerk';
 import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
 
 /**
@@ -193,7 +193,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   await test.step('cut off with a card sale on its way, and then dead: sold once, by card, and printed once', async () => {
     const order = { lines: [line(MATCH, 'Adult', 3)], pay: 'card' } as const;
     await fillCart(page(3), order);
-    await cluster.stallAtNextAction(3, [cluster.kiosk(1).child, cluster.kiosk(2).child]);
+    await cluster.stallAtNextAction(3, [1, 2]);
     await page(3).locator('.sell-button').click();
     await page(3).getByRole('button', { name: 'Approved: sell' }).click();
     await expect(result(page(3))).toHaveAttribute('data-state', 'checking');

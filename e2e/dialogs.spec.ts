@@ -1,9 +1,9 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { expect, SEASON, sell, test } from './harness/cluster';
 import { call } from './helpers/api';
 import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './helpers/clerk';
-import { expect, SEASON, sell, test } from './harness/cluster';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 /**
@@ -11,7 +11,6 @@ import { cleanInThemes, tidy } from './helpers/looks';
  */
 
 test.use({ site: SEASON });
-// About thirty dialogs in one window, each in three themes.
 
 test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }, info) => {
   const { app, page } = await openAlone(one);

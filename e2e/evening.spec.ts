@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { go, resize } from './helpers/clerk';
 import { Cluster, expect, result, sell, test } from './harness/cluster';
+import { go, resize } from './helpers/clerk';
 
 const HOUR_MS = 60 * 60 * 1_000;
 

@@ -10,16 +10,16 @@ import { UNIT, unitText } from '../main/window/setup/supervisor';
 import { freePorts } from '../scripts/ports.mjs';
 import { sandboxArguments } from '../scripts/start/sandbox.mjs';
 import { localized } from '../shared/i18n/messages';
-import { call } from './helpers/api';
-import { createManager } from './helpers/clerk';
 import { pageOf } from './harness/chromium';
 import { Cluster, expect, killApp, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
-import { cleanInThemes, tidy } from './helpers/looks';
-import { execute } from './packages/release';
 import { output, ROOT, runProgram } from './harness/process';
-import { readPages, scanFirstCode } from './helpers/paper';
 import { UserManager, whyNoUserManager } from './harness/userManager';
+import { call } from './helpers/api';
+import { createManager } from './helpers/clerk';
+import { cleanInThemes, tidy } from './helpers/looks';
+import { readPages, scanFirstCode } from './helpers/paper';
+import { execute } from './packages/release';
 
 /** A machine that was not set up yet, with its own home folder and a provisioning file. */
 class Machine {
@@ -35,14 +35,7 @@ class Machine {
   static async make(): Promise<Machine> {
     const cluster = await Cluster.make(['--event', 'match=100:1200'], 2, 1);
     const target = path.join(cluster.folder, 'stick');
-    const said = await runProgram('site',
-      'provision',
-      cluster.siteFolder,
-      '--kiosk',
-      '1',
-      '--to',
-      target,
-    );
+    const said = await runProgram('site', 'provision', cluster.siteFolder, '--kiosk', '1', '--to', target);
     const home = path.join(cluster.folder, 'home');
     await mkdir(home);
     return new Machine(cluster, home, path.join(target, 'e2e-kiosk-1.provision'), / code (\S+)/.exec(said)![1]!);

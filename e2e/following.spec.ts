@@ -1,8 +1,8 @@
 import type { BuyResponse } from '../shared/commands/buy';
-import { call, execute } from './helpers/api';
-import { countAndClose, createManager, go, openAlone, openShift, signIn, signOut } from './helpers/clerk';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
+import { call, execute } from './helpers/api';
+import { countAndClose, createManager, go, openAlone, openShift, signIn, signOut } from './helpers/clerk';
 
 /** What is on screen follows the log. */
 

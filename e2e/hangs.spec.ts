@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { Namespace } from './harness/namespace';
-import { openAlone } from './helpers/clerk';
 import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
+import { Namespace } from './harness/namespace';
+import { openAlone } from './helpers/clerk';
 import { readPages } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */

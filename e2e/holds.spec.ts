@@ -1,5 +1,5 @@
-import { createManager, go, openAlone, openShift } from './helpers/clerk';
 import { expect, test } from './harness/cluster';
+import { createManager, go, openAlone, openShift } from './helpers/clerk';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { expect, result, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import { createManager, go, openAlone, openShift, resize, typeAmount } from './helpers/clerk';
-import { expect, result, test } from './harness/cluster';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 /** Prices and payments at one window, in a country without small coins. */

@@ -1,11 +1,9 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { freePorts } from '../scripts/ports.mjs';
-import { go } from './helpers/clerk';
 import { expect, sellAndDismiss, test } from './harness/cluster';
 import { runProgram } from './harness/process';
+import { go } from './helpers/clerk';
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
@@ -27,13 +25,13 @@ test('an unknown kiosk connects to the others, is listed by its name, and can be
   const [port] = await freePorts(1);
   await runProgram('site', 'add', folder, '--kiosk', String(NEWCOMER), '--port', String(port));
   await cluster.start(NEWCOMER, { args: ['--site', path.join(folder, 'site.json')] });
-    await expect(newcomerCard).toContainText(`127.0.0.1:${port}`, { timeout: SLOW_MS });
-    await newcomerCard.getByRole('button', { name: `Add kiosk ${NEWCOMER}` }).click();
-    await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
-    await expect(newcomerCard).toHaveAttribute('data-standing', 'member');
-    await expect(page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem').first()).toContainText(
-      `Add kiosk ${NEWCOMER}Members 1 2 3 ${NEWCOMER}`,
-    );
-    await go(page, 'Sell');
-    expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
+  await expect(newcomerCard).toContainText(`127.0.0.1:${port}`, { timeout: SLOW_MS });
+  await newcomerCard.getByRole('button', { name: `Add kiosk ${NEWCOMER}` }).click();
+  await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
+  await expect(newcomerCard).toHaveAttribute('data-standing', 'member');
+  await expect(page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem').first()).toContainText(
+    `Add kiosk ${NEWCOMER}Members 1 2 3 ${NEWCOMER}`,
+  );
+  await go(page, 'Sell');
+  expect(await sellAndDismiss(page, 1)).toBe('Ticket 1');
 });

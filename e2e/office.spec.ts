@@ -5,11 +5,23 @@ import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
 import type { Request } from '../shared/api/requests';
-import { call, execute, saveSettings } from './helpers/api';
-import { addClerk, chip, countAndClose, createManager, go, openAlone, openShift, scanInGerman, signIn, signOut, typeAmount } from './helpers/clerk';
 import { expect, onlyInElectron, result, test } from './harness/cluster';
+import { call, execute, saveSettings } from './helpers/api';
+import {
+  addClerk,
+  chip,
+  countAndClose,
+  createManager,
+  go,
+  openAlone,
+  openShift,
+  scanInGerman,
+  signIn,
+  signOut,
+  typeAmount,
+} from './helpers/clerk';
 import { cleanInThemes, tidy } from './helpers/looks';
-import { whyNoPdfTools, readColours, readText } from './helpers/paper';
+import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
 /** A box office at one window: first start, drawer, payment, lock, void, gate, events. */
 

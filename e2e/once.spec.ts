@@ -1,16 +1,14 @@
-import { once } from 'node:events';
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { ShowResponse } from '../shared/commands/show';
-import { call, execute } from './helpers/api';
-import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './helpers/clerk';
 import { type Cluster, expect, result, sell, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
+import { call, execute } from './helpers/api';
+import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './helpers/clerk';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
-
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true }).last();
 const dialog = (page: Page) => page.getByRole('dialog').last();

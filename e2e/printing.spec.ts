@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { missingTools, PrivateCups } from '../main/printing/testing/cups';
+import { test as base, Cluster, expect, result, sell } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import { go, openAlone } from './helpers/clerk';
-import { test as base, Cluster, expect, result, sell } from './harness/cluster';
 import { readPages } from './helpers/paper';
 
 /** Printing with a difficult printer: the clerk's answers, the order of the rows, double taps. */

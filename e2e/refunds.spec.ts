@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import type { Request } from '../shared/api/requests';
+import { expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import { createManager, go, openAlone, openShift, resize } from './helpers/clerk';
-import { expect, test } from './harness/cluster';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 /** Refunds at one window: single tickets, used ones, and those of a cancelled event. */

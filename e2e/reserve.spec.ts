@@ -1,10 +1,8 @@
-import { createManager, go } from './helpers/clerk';
-import { readFile } from 'node:fs/promises';
 import type { BuyResponse } from '../shared/commands/buy';
-import type { SiteFile } from '../shared/domain/site';
+import { Cable } from './harness/cable';
+import { test as base, expect, result } from './harness/cluster';
 import { ask, wholeLog } from './helpers/books';
 import {
-  type ShownSale,
   closeShift,
   dollars,
   fillCart,
@@ -13,12 +11,12 @@ import {
   openShift,
   print,
   printOpen,
+  type ShownSale,
   sellAndPrint,
   signIn,
   touchSell,
 } from './helpers/boxOffice';
-import { Cable } from './harness/cable';
-import { test as base, expect, result } from './harness/cluster';
+import { createManager, go } from './helpers/clerk';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };

@@ -2,11 +2,11 @@ import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { Request } from '../shared/api/requests';
 import type { BuyResponse } from '../shared/commands/buy';
+import { expect, SEASON, sell, test } from './harness/cluster';
+import { writeSeason } from './harness/season';
 import { call, execute, saveSettings } from './helpers/api';
 import { createManager, go, openAlone, openShift, resize, type ScreenName } from './helpers/clerk';
-import { expect, SEASON, sell, test } from './harness/cluster';
 import { APART, cleanInThemes, SIZES, TARGET, tidy } from './helpers/looks';
-import { writeSeason } from './harness/season';
 
 /** Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text. */
 

@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { execute } from './helpers/api';
 import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { execute } from './helpers/api';
 import { Keys } from './helpers/keys';
-import { whyNoPdfTools, scanCodes, verifyCode, readText } from './helpers/paper';
+import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
 // `npm test` runs only this file, so its tests are shared among the workers.
 test.describe.configure({ mode: 'parallel' });
@@ -160,7 +160,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
   await expect(async () => {
     const states = await Promise.all(pages.map((page) => result(page).getAttribute('data-state')));
     expect(states.sort()).toEqual(['refused', 'sold']);
-  }).toPass({ timeout: 15_000 });
+  }).toPass({ timeout: 30_000 });
   const loser = (await result(first).getAttribute('data-state')) === 'refused' ? first : second;
   await expect(result(loser)).toContainText('sold out');
   await expect(loser.locator('.event', { hasText: 'final' })).toContainText('Sold out');

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
+import { test as base, Cluster, expect, result, SEASON, sell } from './harness/cluster';
 import { call, execute, saveSettings } from './helpers/api';
 import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './helpers/clerk';
-import { test as base, Cluster, expect, result, SEASON, sell } from './harness/cluster';
 import { SIZES, tidy } from './helpers/looks';
 
 /** Nothing on the Sell screen moves, so that a touch never lands on another key; and all that a sale needs is on screen. */
@@ -113,7 +113,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await three.selling(1);
   await steady('a kiosk has died');
   await page.getByRole('button', { name: '4', exact: true }).click();
-  await three.stallAtNextAction(1, [three.kiosk(2).child]);
+  await three.stallAtNextAction(1, [2]);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await steady('checking');

@@ -4,9 +4,9 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { ALPHA } from '../shared/constants';
+import { type Cluster, expect, result, sell, sellAndDismiss, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import { go, resize } from './helpers/clerk';
-import { type Cluster, expect, result, sell, sellAndDismiss, test } from './harness/cluster';
 import { Keys } from './helpers/keys';
 
 /** What the window shows while an outcome is unknown, and afterwards; and what it offers after data or members were lost. */
@@ -61,10 +61,7 @@ async function sellIntoTheDark(
   const page = cluster.page(clerk);
   await before(page);
   await page.getByRole('button', { name: '4', exact: true }).click();
-  await cluster.stallAtNextAction(
-    clerk,
-    others.map((id) => cluster.kiosk(id).child),
-  );
+  await cluster.stallAtNextAction(clerk, others);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   return { clerk, others };

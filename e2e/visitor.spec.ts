@@ -1,16 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rename, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
-import { placeAtFreePorts } from '../scripts/ports.mjs';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
-import { execute } from './helpers/api';
 import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './harness/cluster';
-import { cleanInThemes, tidy } from './helpers/looks';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
+import { execute } from './helpers/api';
+import { cleanInThemes, tidy } from './helpers/looks';
 
 /** The real `npm start`, as somebody sees it who has only read the assignment. */
 

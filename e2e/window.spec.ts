@@ -1,13 +1,10 @@
-import { execFile } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
-import path from 'node:path';
-import { promisify } from 'node:util';
-import { call } from './helpers/api';
-import { type } from './helpers/boxOffice';
-import { openAlone } from './helpers/clerk';
 import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { runProgram } from './harness/process';
+import { call } from './helpers/api';
+import { type } from './helpers/boxOffice';
+import { openAlone } from './helpers/clerk';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];
 test.use({ site: ONE_EVENT });
@@ -190,8 +187,7 @@ test('exit in the console kills the process; a reloaded page connects to its kio
 });
 
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {
-  const renew = (...more: readonly string[]) =>
-    runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...more);
+  const renew = (...more: readonly string[]) => runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...more);
   await renew('--days', '30');
   await cluster.openAll([1, 2, 3]);
   await cluster.selling(1, 2);
@@ -200,6 +196,6 @@ test('the screen warns of a certificate that expires soon, until there is a new 
   await expect(notice(1)).toContainText('Tell the operator');
   await expect(notice(2)).toBeHidden();
   await renew();
-  await expect(notice(1)).toBeHidden({ timeout: 20_000 });
+  await expect(notice(1)).toBeHidden();
   await sellAndDismiss(cluster.page(1), 1);
 });

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Connection } from '../../main/client/connection';
-import { Site } from '../harness/site';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
 import type { Response } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Hello } from '../../shared/log/messages';
+import { Site } from '../harness/site';
 import { ATTACKS } from './attacks';
 import { KioskLink, type LinkOptions } from './link';
 import { malformed } from './messages';
@@ -65,12 +65,7 @@ export async function openSite(programs?: string): Promise<Site> {
 }
 
 /** Sends malformed frames and messages to the leader while all three kiosks sell. The seed decides what is sent, but not the timing. */
-export async function fuzz(
-  site: Site,
-  count: number,
-  seed: number,
-  onProgress: (sent: number) => void = () => {},
-): Promise<FuzzResult> {
+export async function fuzz(site: Site, count: number, seed: number, onProgress: (sent: number) => void = () => {}): Promise<FuzzResult> {
   const random = new Random(seed);
   const status = (await site.ask(MEMBERS[0], { op: 'status' })) as StatusResponse;
   const victim = status.leader ?? MEMBERS[0];

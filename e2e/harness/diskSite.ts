@@ -1,13 +1,13 @@
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { highWaterMarkFolder } from '../../main/site/folders';
+import { scan } from '../../main/storage/line';
 import type { Request } from '../../shared/api/requests';
 import type { LogEntryView, Response } from '../../shared/api/responses';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { ShowResponse } from '../../shared/commands/show';
-import { highWaterMarkFolder } from '../../main/site/folders';
-import { scan } from '../../main/storage/line';
 import { Connections } from './connections';
 import { DISKS, type Failure } from './disks';
 import type { Namespace } from './namespace';

@@ -120,7 +120,10 @@ export class Site {
   launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
     const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
     // The working directory is not the checkout, as when a service or an icon starts the kiosk.
-    const started = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], { cwd: this.folder, env: { ...process.env, ...env } });
+    const started = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], {
+      cwd: this.folder,
+      env: { ...process.env, ...env },
+    });
     this.launched.push({ kiosk, process: started });
     return started;
   }

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { BY_HAND } from './clerk';
 import { expect } from '../harness/cluster';
+import { BY_HAND } from './clerk';
 
 /** More Tab stops than any screen has. What was not reached by then can't be reached. */
 const STOPS_MAX = 120;

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { existsSync } from 'node:fs';
 import { runProgram } from '../harness/process';
 
 const execute = promisify(execFile);

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
-import type { SmallDisk } from './disk';
 import type { Hosts } from '../harness/hosts';
+import type { SmallDisk } from './disk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
 import { type Direction, type Fault, type FaultKind, faultWords, type PlannedFault, type Target } from './plan';

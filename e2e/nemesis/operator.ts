@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
-import { isSettled } from './history';
 import type { Connections } from '../harness/connections';
+import { isSettled } from './history';
 import type { Requester } from './requester';
 
 /** Fewest members: with less, two faults at once would stop the site. */

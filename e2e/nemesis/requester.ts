@@ -1,7 +1,7 @@
 import type { Request } from '../../shared/api/requests';
 import type { KioskId } from '../../shared/ballot';
-import { type Attempt, attemptOf, type CommandCall, type ShowCall } from './history';
 import type { Connections } from '../harness/connections';
+import { type Attempt, attemptOf, type CommandCall, type ShowCall } from './history';
 import { now, type Recorder } from './recorder';
 
 /** Sends the clients' requests, and records them with their answers. */

@@ -1,13 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { access, chmod, copyFile, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { SiteFile } from '../../shared/domain/site';
+import { withTimeout } from '../../shared/timeout';
 import { Hosts } from '../harness/hosts';
 import { output, runProgram, TestProcess } from '../harness/process';
-import { withTimeout } from '../../shared/timeout';
 import { BUILD_MS, dist, RELEASE } from './release';
 import { asRoot, CLEAN_ROOT, outside, withUsers } from './root';
 import { TemporaryUser, whyNoUser } from './user';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 import { Site } from '../../e2e/harness/site';
+import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 
 /** The commands of a box office's day, as an operator types them at a running kiosk. */
 

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { StatusResponse } from '../../shared/commands/status';
 import { DiskSite } from '../../e2e/harness/diskSite';
 import { byRole, checkBooks, sellsAt, THREE } from '../../e2e/harness/sales';
+import type { StatusResponse } from '../../shared/commands/status';
 
 const BUSY = 30;
 /** They end by themselves if the test does not end them. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { Clock, findClockLibrary } from '../../e2e/harness/clock';
+import { Site } from '../../e2e/harness/site';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { Site } from '../../e2e/harness/site';
 
 const HOUR_S = 3_600;
 const POLL = { timeout: 60_000, interval: 100 };

@@ -1,10 +1,10 @@
 import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
-import { Site } from '../../e2e/harness/site';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
 

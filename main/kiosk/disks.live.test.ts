@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
-import type { StatusResponse } from '../../shared/commands/status';
-import { skipBecause } from '../../shared/testing/skip';
 import { DiskSite } from '../../e2e/harness/diskSite';
-import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import type { Failure } from '../../e2e/harness/disks';
 import { Namespace } from '../../e2e/harness/namespace';
 import { byRole, checkBooks, keepSelling, POLL, type Role, sell, sellsAt, THREE, withoutBallot } from '../../e2e/harness/sales';
+import { slowFile, withoutStrace } from '../../e2e/harness/strace';
+import type { StatusResponse } from '../../shared/commands/status';
+import { skipBecause } from '../../shared/testing/skip';
 
 let site: DiskSite | null = null;
 afterEach(async () => {

@@ -1,6 +1,7 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
@@ -8,7 +9,6 @@ import type { StatusResponse } from '../../shared/commands/status';
 import type { JournalRecord } from '../../shared/log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
-import { Site } from '../../e2e/harness/site';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Scenarios of the simulator, with real kiosks: processes, sockets, files. */

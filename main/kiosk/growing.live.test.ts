@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
 import { freePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Site } from '../../e2e/harness/site';
 
 /** Members change and move while a site of real kiosks sells. */
 

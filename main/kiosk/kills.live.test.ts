@@ -1,13 +1,23 @@
-import { READY } from '../../e2e/harness/process';
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { READY } from '../../e2e/harness/process';
+import { byRole, checkBooks, keepSelling, POLL, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
+import {
+  type CrashPoint,
+  crash,
+  killAtCall,
+  killedAt,
+  readSteps,
+  recorded,
+  type Step,
+  TRACEABLE,
+  withoutStrace,
+} from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
 import { skipBecause } from '../../shared/testing/skip';
-import { DiskSite } from '../../e2e/harness/diskSite';
-import { type CrashPoint, crash, killAtCall, killedAt, readSteps, recorded, type Step, TRACEABLE, withoutStrace } from '../../e2e/harness/strace';
-import { byRole, checkBooks, keepSelling, POLL, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Sales in flight at a time. */

@@ -4,16 +4,16 @@ import { readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { Hosts } from '../../e2e/harness/hosts';
+import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
+import { Site } from '../../e2e/harness/site';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
 import { bundleFolder } from '../site/load';
-import { DiskSite } from '../../e2e/harness/diskSite';
-import { Hosts } from '../../e2e/harness/hosts';
-import { Site } from '../../e2e/harness/site';
-import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** Problems of real networks: names, firewalls, new addresses, and networks that start later than the kiosk. */
 

@@ -1,13 +1,13 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Namespace } from '../../e2e/harness/namespace';
+import { PROGRAMS } from '../../e2e/harness/process';
+import { Site } from '../../e2e/harness/site';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { Namespace } from '../../e2e/harness/namespace';
-import { PROGRAMS } from '../../e2e/harness/process';
-import { Site } from '../../e2e/harness/site';
 
 let site: Site;
 beforeEach(async () => {
@@ -173,7 +173,11 @@ describe('three headless kiosks', () => {
       expect(steps.filter((step, index) => step === steps[index - 1])).toEqual([]);
     }
     expect((await site.client(4, ['buy', '2'])).status).toBe(0);
-    expect((await site.client(4, ['change', 'remove', '1'])).responses.at(-1)).toMatchObject({ ok: true, op: 'change', members: [2, 3, 4] });
+    expect((await site.client(4, ['change', 'remove', '1'])).responses.at(-1)).toMatchObject({
+      ok: true,
+      op: 'change',
+      members: [2, 3, 4],
+    });
     await expect.poll(async () => (await site.client(1, ['status'])).responses[0], { timeout: 10_000 }).toMatchObject({ role: 'removed' });
     const refused = await site.client(1, ['buy', '1']);
     expect(refused.responses[0]).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('was removed') });

@@ -1,11 +1,11 @@
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { StatusResponse } from '../../shared/commands/status';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
-import { Site } from '../../e2e/harness/site';
 
 /** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
 

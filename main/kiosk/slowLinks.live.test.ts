@@ -1,10 +1,10 @@
 import { afterEach, expect, it, type TestContext } from 'vitest';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { byRole, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
+import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
-import { DiskSite } from '../../e2e/harness/diskSite';
-import { SlowNetwork, type LinkQuality } from '../../e2e/harness/slowNetwork';
-import { byRole, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
 

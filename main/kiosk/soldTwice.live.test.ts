@@ -1,10 +1,14 @@
 import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, describe, expect, it, type TestContext } from 'vitest';
+import { DiskSite } from '../../e2e/harness/diskSite';
+import { Hosts } from '../../e2e/harness/hosts';
+import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales';
+import { type LaunchOptions, Site } from '../../e2e/harness/site';
+import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { StatusResponse } from '../../shared/commands/status';
 import { HASH_INTERVAL } from '../../shared/constants';
-import type { SiteFile } from '../../shared/domain/site';
 import type { JournalRecord } from '../../shared/log/journal';
 import type { Founding, Value } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
@@ -12,11 +16,6 @@ import { skipBecause } from '../../shared/testing/skip';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';
-import { DiskSite } from '../../e2e/harness/diskSite';
-import { Hosts } from '../../e2e/harness/hosts';
-import { slowFile, withoutStrace } from '../../e2e/harness/strace';
-import { type LaunchOptions, Site } from '../../e2e/harness/site';
-import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales';
 
 /** A machine whose clock is an hour behind. */
 const LATE_CLOCK: LaunchOptions = {

@@ -1,10 +1,10 @@
 import { cp, lstat, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Site } from '../../e2e/harness/site';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import { Site } from '../../e2e/harness/site';
 
 /** Who can link with a running site, and what other users of the machine can read. */
 

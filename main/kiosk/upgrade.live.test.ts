@@ -2,6 +2,8 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
+import { PROGRAMS } from '../../e2e/harness/process';
+import type { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
@@ -14,8 +16,6 @@ import { openSource, type Source } from '../operator/source';
 import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
-import { PROGRAMS } from '../../e2e/harness/process';
-import type { Site } from '../../e2e/harness/site';
 
 /** From the kept release, with the data that it wrote, to the current sources. */
 

@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { Site } from '../../../e2e/harness/site';
 import type { TicketCode } from '../../../shared/domain/codes';
 import { ticketCode } from '../../signing/code';
 import { loadTicketKey } from '../../site/ticketKeys';
-import type { Site } from '../../../e2e/harness/site';
 
 /** The secret in the codes of a sale's tickets. Only the log has it. */
 export async function saleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {

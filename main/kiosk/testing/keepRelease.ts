@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import { Site } from '../../../e2e/harness/site';
 import { LOGGED_COMMANDS } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
@@ -12,7 +13,6 @@ import { bundle } from './bundle';
 import { encodeTicket, saleSecret } from './codes';
 import { keep, type RecordedResponses } from './keptRelease';
 import { officeDay } from './officeDay';
-import { Site } from '../../../e2e/harness/site';
 import { fieldsIn, fieldsOf } from './schemaFields';
 
 const MEMBERS = [1, 2, 3];

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { Site } from '../../../e2e/harness/site';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
 import type { ShowResponse } from '../../../shared/commands/show';
 import { APP_VERSION } from '../../../shared/version';
@@ -12,7 +13,6 @@ import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
-import { Site } from '../../../e2e/harness/site';
 
 /** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
 

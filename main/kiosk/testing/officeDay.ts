@@ -1,3 +1,4 @@
+import type { Site } from '../../../e2e/harness/site';
 import type { Request } from '../../../shared/api/requests';
 import type { OkResponse } from '../../../shared/commands';
 import { changesState } from '../../../shared/commands';
@@ -6,7 +7,6 @@ import { parseLine } from '../../../shared/commands/commandLine';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
 import { encodeTicket, saleSecret } from './codes';
-import type { Site } from '../../../e2e/harness/site';
 
 type HoldResponse = ResponseTo<HoldResult>;
 
