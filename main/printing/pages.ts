@@ -1,6 +1,7 @@
 import type { TicketDocument } from '../../shared/api/ipc';
-import type { Paper, PrintLanguage } from '../../shared/api/printing';
+import type { Paper } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import type { Language } from '../../shared/i18n/languages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { line } from './svg';
@@ -20,7 +21,7 @@ export type CodeOf = (ticket: { readonly event: string; readonly number: number;
 export interface PageDeps {
   readonly site: TicketSite;
   readonly encodeTicket: CodeOf;
-  readonly language: PrintLanguage;
+  readonly language: Language;
 }
 
 const SIZES: Readonly<Record<Paper, PageSize>> = {

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { PRINT_LANGUAGES } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { CATALOGUES } from '../../shared/i18n';
+import { LANGUAGES } from '../../shared/i18n/languages';
+import { amount } from './format';
 import { type PageDeps, ticketDocuments } from './index';
 import { renderJob, sheets } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { measureText } from './svg';
-import { amount, PRINT_TEXTS } from './texts';
 import { ticketSvg } from './ticket';
 
 const PARTS: PageDeps = {
@@ -125,7 +126,7 @@ describe('a ticket', () => {
   });
 
   it.each(NAMES)('keeps any name on the paper, without overlaps: %s', (name) => {
-    for (const language of PRINT_LANGUAGES)
+    for (const language of LANGUAGES)
       for (const status of ['live', 'void'] as const) {
         const [item] = SALE.items;
         const svg = ticketSvg({
@@ -219,7 +220,7 @@ describe('a receipt', () => {
     const items = SALE.items.map((item) => ({ ...item, eventName: name, categoryName: name.slice(0, 80), price: 10_000_000 }));
     const tickets = Array.from({ length: 100 }, (_, index) => 2 * index + 1);
     const sale = { ...SALE, sale: '1234567.65535', kiosk: 255, clerk: name.slice(0, 64), items: [{ ...items[0]!, tickets }, ...items] };
-    for (const language of PRINT_LANGUAGES)
+    for (const language of LANGUAGES)
       for (const page of receiptSvgs(sale, { ...PARTS.site, place: name }, language, 12)) expect(clashes(page)).toEqual([]);
   });
 
@@ -262,8 +263,8 @@ describe('a receipt', () => {
 
 describe('money on paper', () => {
   it('has the decimal places of its currency', () => {
-    expect(amount(1200, 'JPY', PRINT_TEXTS.en)).toBe('¥1,200');
-    expect(amount(1250, 'USD', PRINT_TEXTS.en)).toBe('$12.50');
-    expect(amount(12_500, 'KWD', PRINT_TEXTS.en)).toBe('KWD\u00a012.500');
+    expect(amount(1200, 'JPY', CATALOGUES.en.paper)).toBe('¥1,200');
+    expect(amount(1250, 'USD', CATALOGUES.en.paper)).toBe('$12.50');
+    expect(amount(12_500, 'KWD', CATALOGUES.en.paper)).toBe('KWD\u00a012.500');
   });
 });

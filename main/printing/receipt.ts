@@ -1,8 +1,9 @@
-import type { PrintLanguage } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { CATALOGUES } from '../../shared/i18n';
+import type { Language } from '../../shared/i18n/languages';
 import { ticketRanges } from '../../shared/i18n/ticketText';
+import { amount, formatDate, formatTime, type PrintTexts } from './format';
 import { box, fitted, INK, line, measureText, PAPER, text } from './svg';
-import { amount, formatDate, formatTime, PRINT_TEXTS, type PrintTexts } from './texts';
 import { oneLine, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
@@ -16,76 +17,76 @@ const ITEM_HEIGHT = 122;
 const ITEMS_PER_PAGE = 5;
 
 /** The receipt of a sale, on pages of the size of a ticket. @param copy 0 for the original, n for COPY n */
-export function receiptSvgs(sale: SaleView, site: TicketSite, language: PrintLanguage, copy: number): readonly string[] {
-  const words = PRINT_TEXTS[language];
+export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language, copy: number): readonly string[] {
+  const texts = CATALOGUES[language].paper;
   const count = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
   return Array.from({ length: count }, (_, page) => {
     const items = sale.items.slice(page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE);
     const deps = [
       box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
-      head(sale, site, words, copy),
-      ...items.map((item, index) => itemLines(item, 400 + index * ITEM_HEIGHT, site, words)),
-      page === count - 1 ? sums(sale, 400 + items.length * ITEM_HEIGHT, site, words) : '',
-      text(MARGIN, HEIGHT - 44, 20, words.noTaxInvoice, { weight: 400 }),
-      count === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, words.page(page + 1, count), { anchor: 'end', weight: 500 }),
-      sale.status === 'live' ? '' : voidStamp(words),
+      head(sale, site, texts, copy),
+      ...items.map((item, index) => itemLines(item, 400 + index * ITEM_HEIGHT, site, texts)),
+      page === count - 1 ? sums(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
+      text(MARGIN, HEIGHT - 44, 20, texts.noTaxInvoice, { weight: 400 }),
+      count === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, count), { anchor: 'end', weight: 500 }),
+      sale.status === 'live' ? '' : voidStamp(texts),
     ];
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${deps.join('')}</svg>`;
   });
 }
 
-function head(sale: SaleView, site: TicketSite, words: PrintTexts, copy: number): string {
+function head(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: number): string {
   const place = site.place || site.id;
-  const mark = words.copy(copy).toUpperCase();
+  const mark = texts.copy(copy).toUpperCase();
   const width = measureText(mark) * 30 + mark.length * 2 + 40;
   const right = WIDTH - MARGIN;
   return [
     oneLine(MARGIN, 110, place, INNER, 52, 26, { weight: 800 }),
-    text(MARGIN, 176, 34, words.receipt.toUpperCase(), { weight: 600, spacing: 5 }),
-    text(WIDTH - MARGIN, 176, 34, `${words.sale} ${sale.sale}`, { anchor: 'end', weight: 700 }),
+    text(MARGIN, 176, 34, texts.receipt.toUpperCase(), { weight: 600, spacing: 5 }),
+    text(WIDTH - MARGIN, 176, 34, `${texts.sale} ${sale.sale}`, { anchor: 'end', weight: 700 }),
     line(MARGIN, 205, WIDTH - MARGIN, 205, `stroke="${INK}" stroke-width="5"`),
-    text(MARGIN, 256, 27, `${formatDate(sale.at, site.timeZone, words)}, ${formatTime(sale.at, site.timeZone, words)}`),
+    text(MARGIN, 256, 27, `${formatDate(sale.at, site.timeZone, texts)}, ${formatTime(sale.at, site.timeZone, texts)}`),
     // White on black, to be seen across the counter.
     copy === 0
       ? ''
       : box(right - width, 217, width, 50, `rx="25" fill="${INK}"`) +
         text(right - width / 2, 253, 30, mark, { anchor: 'middle', weight: 800, spacing: 2, fill: PAPER }),
-    oneLine(MARGIN, 298, `${words.kiosk} ${sale.kiosk} · ${words.clerk}: ${sale.clerk}`, INNER, 27, 20, {}),
+    oneLine(MARGIN, 298, `${texts.kiosk} ${sale.kiosk} · ${texts.clerk}: ${sale.clerk}`, INNER, 27, 20, {}),
     line(MARGIN, 328, WIDTH - MARGIN, 328, `stroke="${INK}" stroke-width="2"`),
   ].join('');
 }
 
-function itemLines(item: SaleView['items'][number], y: number, site: TicketSite, words: PrintTexts): string {
+function itemLines(item: SaleView['items'][number], y: number, site: TicketSite, texts: PrintTexts): string {
   const n = item.tickets.length;
-  const sum = amount(n * item.price, site.currency, words);
-  const price = ` · ${amount(item.price, site.currency, words)}`;
+  const sum = amount(n * item.price, site.currency, texts);
+  const price = ` · ${amount(item.price, site.currency, texts)}`;
   const category = fitted(item.categoryName, INNER - measureText(price) * 23, 23, 23).content;
   return [
     oneLine(MARGIN, y, `${n} × ${item.eventName}`, INNER - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
     text(WIDTH - MARGIN, y, 30, sum, { anchor: 'end', weight: 700 }),
     text(MARGIN, y + 35, 23, `${category}${price}`, { weight: 400 }),
-    oneLine(MARGIN, y + 66, words.tickets(ticketRanges(item.tickets), n), INNER, 23, 16, { weight: 400 }),
+    oneLine(MARGIN, y + 66, texts.tickets(ticketRanges(item.tickets), n), INNER, 23, 16, { weight: 400 }),
   ].join('');
 }
 
-function sums(sale: SaleView, top: number, site: TicketSite, words: PrintTexts): string {
+function sums(sale: SaleView, top: number, site: TicketSite, texts: PrintTexts): string {
   const deps = [
     line(MARGIN, top - 28, WIDTH - MARGIN, top - 28, `stroke="${INK}" stroke-width="5"`),
-    text(MARGIN, top + 36, 46, words.total, { weight: 800 }),
-    text(WIDTH - MARGIN, top + 36, 46, amount(sale.total, site.currency, words), { anchor: 'end', weight: 800 }),
+    text(MARGIN, top + 36, 46, texts.total, { weight: 800 }),
+    text(WIDTH - MARGIN, top + 36, 46, amount(sale.total, site.currency, texts), { anchor: 'end', weight: 800 }),
   ];
   const { kind, given, change, rounding } = sale.payment;
   const row = (y: number, name: string, cents: number) =>
-    text(MARGIN, y, 30, name) + text(WIDTH - MARGIN, y, 30, amount(cents, site.currency, words), { anchor: 'end' });
+    text(MARGIN, y, 30, name) + text(WIDTH - MARGIN, y, 30, amount(cents, site.currency, texts), { anchor: 'end' });
   const rows: [string, number][] = [
-    ...(rounding === 0 ? [] : [[words.rounding, rounding] satisfies [string, number]]),
-    [words.paid[kind === 'split' ? 'cash' : kind], given],
-    ...(kind === 'split' ? [[words.paid.card, sale.total - given] satisfies [string, number]] : []),
-    ...(kind === 'cash' ? [[words.change, change] satisfies [string, number]] : []),
+    ...(rounding === 0 ? [] : [[texts.rounding, rounding] satisfies [string, number]]),
+    [texts.paid[kind === 'split' ? 'cash' : kind], given],
+    ...(kind === 'split' ? [[texts.paid.card, sale.total - given] satisfies [string, number]] : []),
+    ...(kind === 'cash' ? [[texts.change, change] satisfies [string, number]] : []),
   ];
   deps.push(
     ...(kind === 'free'
-      ? [text(MARGIN, top + 92, 30, words.paid.free)]
+      ? [text(MARGIN, top + 92, 30, texts.paid.free)]
       : rows.map(([name, cents], index) => row(top + 92 + index * 42, name, cents))),
   );
   return deps.join('');

@@ -3,12 +3,12 @@ import { z } from 'zod';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
 import { saleIdSchema } from '../../shared/commands/fields';
 import { nameIdSchema } from '../../shared/domain/site';
-import { appError, ENGLISH, type MessageCode } from '../../shared/i18n/messages';
+import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
 /** A message saved on disk. Unknown codes of another version are dropped. */
 const localizedMessageSchema = z.object({
-  code: z.string().refine((code): code is MessageCode => Object.hasOwn(ENGLISH, code)),
+  code: z.enum(MESSAGE_CODES),
   values: z.array(z.unknown()),
 });
 

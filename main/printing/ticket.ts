@@ -1,7 +1,8 @@
-import type { PrintLanguage } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { CATALOGUES } from '../../shared/i18n';
+import type { Language } from '../../shared/i18n/languages';
+import { formatDate, formatTime, money, type PrintTexts } from './format';
 import { box, escapeXml, fitted, INK, line, measureText, PAPER, qr, type Style, text, wrapped } from './svg';
-import { formatDate, formatTime, money, PRINT_TEXTS, type PrintTexts } from './texts';
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;
@@ -34,30 +35,30 @@ export interface TicketDrawing {
   /** 0 for the original, n for COPY n. */
   readonly copy: number;
   readonly site: TicketSite;
-  readonly language: PrintLanguage;
+  readonly language: Language;
 }
 
 /** A ticket of 80 x 127 mm: event, date and price above the tear line, and what the gate needs below it. */
 export function ticketSvg(drawing: TicketDrawing): string {
-  const words = PRINT_TEXTS[drawing.language];
+  const texts = CATALOGUES[drawing.language].paper;
   const { item, number } = drawing;
-  const label = escapeXml(`${words.ticket} ${number}, ${item.eventName}`);
+  const label = escapeXml(`${texts.ticket} ${number}, ${item.eventName}`);
   const deps = [
     box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
-    head(drawing, words),
-    facts(drawing, words),
+    head(drawing, texts),
+    facts(drawing, texts),
     tear(),
-    stub(drawing, words),
-    drawing.sale.status === 'live' ? '' : voidStamp(words),
+    stub(drawing, texts),
+    drawing.sale.status === 'live' ? '' : voidStamp(texts),
   ];
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${deps.join('')}</svg>`;
 }
 
 /** The black field with the event's name, to be seen across a counter. */
-function head({ sale, item, copy, site }: TicketDrawing, words: PrintTexts): string {
+function head({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
   const live = sale.status === 'live';
-  const mark = (live ? (copy === 0 ? words.admit : words.copy(copy)) : words.void).toUpperCase();
+  const mark = (live ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
   const marked = !live || copy > 0;
   const width = marked ? measureText(mark) * 30 + mark.length * 3 + 40 : measureText(mark) * 25 + mark.length * 3;
   const pill = marked
@@ -80,19 +81,19 @@ function head({ sale, item, copy, site }: TicketDrawing, words: PrintTexts): str
 }
 
 /** Date, time, category and price, each with a label. */
-function facts({ item, site }: TicketDrawing, words: PrintTexts): string {
-  const date = item.starts === null ? words.open : formatDate(item.starts, site.timeZone, words);
-  const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, words);
-  const price = money(item.price, site.currency, words);
+function facts({ item, site }: TicketDrawing, texts: PrintTexts): string {
+  const date = item.starts === null ? texts.open : formatDate(item.starts, site.timeZone, texts);
+  const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, texts);
+  const price = money(item.price, site.currency, texts);
   const right = 530;
   const field = (x: number, y: number, name: string, value: string, width: number, weight: number) =>
     text(x, y, 22, name.toUpperCase(), { weight: 500, spacing: 3 }) + oneLine(x, y + 56, value, width, 46, 22, { weight });
   return [
-    field(MARGIN, 456, words.date, date, right - MARGIN - 20, 700),
-    time === '' ? '' : field(right, 456, words.time, time, WIDTH - MARGIN - right, 700),
+    field(MARGIN, 456, texts.date, date, right - MARGIN - 20, 700),
+    time === '' ? '' : field(right, 456, texts.time, time, WIDTH - MARGIN - right, 700),
     line(MARGIN, 545, WIDTH - MARGIN, 545, `stroke="${INK}" stroke-width="2"`),
-    field(MARGIN, 590, words.category, item.categoryName, right - MARGIN - 20, 700),
-    field(right, 590, words.price, price, WIDTH - MARGIN - right, 800),
+    field(MARGIN, 590, texts.category, item.categoryName, right - MARGIN - 20, 700),
+    field(right, 590, texts.price, price, WIDTH - MARGIN - right, 800),
   ].join('');
 }
 
@@ -106,32 +107,32 @@ function tear(): string {
   );
 }
 
-function stub({ sale, item, number, code, copy }: TicketDrawing, words: PrintTexts): string {
+function stub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTexts): string {
   const left = MARGIN + QR_SIZE + 34;
   const width = WIDTH - MARGIN - left;
   const top = 752;
   const digits = fitted(String(number), width, 150, 40).size;
   const small = (y: number, name: string, value: string) =>
     text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + oneLine(left, y + 38, value, width, 34, 20, { weight: 700 });
-  const mark = sale.status !== 'live' ? words.void : copy > 0 ? words.copy(copy) : null;
+  const mark = sale.status !== 'live' ? texts.void : copy > 0 ? texts.copy(copy) : null;
   const which = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
   const event = fitted(item.event, INNER - measureText(which) * 21, 21, 21).content;
   return [
     qr(code, MARGIN - 18, top - 18, QR_SIZE + 36),
-    text(left, top + 22, 20, words.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
+    text(left, top + 22, 20, texts.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
     text(left, top + 36 + digits * 0.78, digits, String(number), { weight: 800 }),
-    small(top + 200, words.sale, sale.sale),
-    small(top + 280, words.kiosk, String(sale.kiosk)),
-    small(top + 360, words.clerk, sale.clerk),
+    small(top + 200, texts.sale, sale.sale),
+    small(top + 280, texts.kiosk, String(sale.kiosk)),
+    small(top + 360, texts.clerk, sale.clerk),
     line(MARGIN, 1182, WIDTH - MARGIN, 1182, `stroke="${INK}" stroke-width="2"`),
     text(MARGIN, 1222, 21, `${event}${which}`, { weight: 600 }),
-    text(MARGIN, 1250, 18, words.valid, { weight: 400 }),
+    text(MARGIN, 1250, 18, texts.valid, { weight: 400 }),
   ].join('');
 }
 
 /** Across the whole paper, so that nobody takes it for a valid ticket. */
-export function voidStamp(words: PrintTexts): string {
-  const { size, content } = fitted(words.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
+export function voidStamp(texts: PrintTexts): string {
+  const { size, content } = fitted(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }
 

@@ -1,12 +1,31 @@
 import { setImmediate } from 'node:timers/promises';
-import type { PrintLanguage } from '../../shared/api/printing';
 import type { CsvFile, ExportQuery, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
 import type { ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
+import { CATALOGUES } from '../../shared/i18n';
+import type { Catalogue } from '../../shared/i18n/catalogue';
+import type { Language } from '../../shared/i18n/languages';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { type CsvCell, CsvTable } from './csv';
-import { CSV_TEXTS, type CsvColumn, type CsvTexts, REPORT_COLUMNS, type ReportPart, SALE_COLUMNS, SHIFT_COLUMNS } from './csvTexts';
+
+type CsvTexts = Catalogue['csv'];
+
+const SALE_COLUMNS = [
+  ...(['sale', 'time', 'kiosk', 'clerk', 'shift', 'status', 'payment', 'event', 'eventName', 'category', 'tickets', 'numbers'] as const),
+  ...(['price', 'amount', 'requestId', 'undoneAt', 'undoneBy', 'allowedBy', 'reason'] as const),
+] as const;
+
+const REPORT_COLUMNS = [
+  ...(['by', 'of', 'name', 'sales', 'tickets', 'amount'] as const),
+  ...(['backSales', 'backTickets', 'backAmount'] as const),
+] as const;
+
+const SHIFT_COLUMNS = [
+  ...(['shift', 'z', 'kiosk', 'clerk', 'opened', 'closed', 'float', 'cashSales', 'cardSales', 'freeTickets'] as const),
+  ...(['cashBack', 'cardBack', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
+  ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
+] as const;
 
 /** Sales per page while a file is written. */
 const PAGE_SALES = 200;
@@ -22,41 +41,41 @@ export interface ExportDeps {
 }
 
 /** Makes a CSV file for the spreadsheet of a language. Times are local. */
-export async function exportCsv(query: ExportQuery, language: PrintLanguage, deps: ExportDeps): Promise<CsvFile> {
-  const table = await buildTable(query, CSV_TEXTS[language], deps);
+export async function exportCsv(query: ExportQuery, language: Language, deps: ExportDeps): Promise<CsvFile> {
+  const table = await buildTable(query, CATALOGUES[language].csv, deps);
   return { name: `${deps.site}-${query.what}.csv`, text: table.text(), rows: table.rows };
 }
 
-async function buildTable(query: ExportQuery, words: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
+async function buildTable(query: ExportQuery, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
   switch (query.what) {
     case 'sales':
-      return salesTable(query.query, words, deps);
+      return salesTable(query.query, texts, deps);
     case 'report': {
-      const table = tableWith(REPORT_COLUMNS, words, deps);
-      table.add(reportRows(await deps.report(query.query), words));
+      const table = tableWith(REPORT_COLUMNS, texts, deps);
+      table.add(reportRows(await deps.report(query.query), texts));
       return table;
     }
     case 'shifts': {
-      const table = tableWith(SHIFT_COLUMNS, words, deps);
+      const table = tableWith(SHIFT_COLUMNS, texts, deps);
       table.add(deps.shifts(null, SHIFTS_MAX).map(shiftRow));
       return table;
     }
   }
 }
 
-function tableWith(columns: readonly CsvColumn[], words: CsvTexts, { locality }: ExportDeps): CsvTable {
+function tableWith(columns: readonly (keyof CsvTexts['columns'])[], texts: CsvTexts, { locality }: ExportDeps): CsvTable {
   return new CsvTable(
-    columns.map((column) => words.columns[column]),
-    { ...locality, decimalComma: words.decimalComma },
+    columns.map((column) => texts.columns[column]),
+    { ...locality, decimalComma: texts.decimalComma },
   );
 }
 
-async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, words: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
-  const table = tableWith(SALE_COLUMNS, words, deps);
+async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: CsvTexts, deps: ExportDeps): Promise<CsvTable> {
+  const table = tableWith(SALE_COLUMNS, texts, deps);
   let before: number | null = null;
   do {
     const page: SearchPage = await deps.search({ ...query, limit: PAGE_SALES, ...(before === null ? {} : { before }) });
-    table.add(page.sales.flatMap((sale) => toCsvRows(sale, words)));
+    table.add(page.sales.flatMap((sale) => toCsvRows(sale, texts)));
     before = page.next;
     // Let other work run between pages.
     await setImmediate();
@@ -65,7 +84,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, words: C
 }
 
 /** One row per category, and one more for each refund of its tickets. */
-function toCsvRows(sale: SaleView, words: CsvTexts): CsvCell[][] {
+function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const left = item.tickets.filter((_, place) => item.states[place] !== 'void');
     const undone = sale.undone.flatMap((undoing) =>
@@ -81,8 +100,8 @@ function toCsvRows(sale: SaleView, words: CsvTexts): CsvCell[][] {
         sale.kiosk,
         { id: sale.clerk },
         sale.shift ?? '',
-        words.statuses[undoing === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
-        words.payments[sale.payment.kind],
+        texts.statuses[undoing === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
+        texts.payments[sale.payment.kind],
         { id: item.event },
         item.eventName,
         item.categoryName,
@@ -99,9 +118,9 @@ function toCsvRows(sale: SaleView, words: CsvTexts): CsvCell[][] {
   });
 }
 
-function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, words: CsvTexts): CsvCell[][] {
-  const row = (by: ReportPart, of: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
-    words.deps[by],
+function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesReport, texts: CsvTexts): CsvCell[][] {
+  const row = (by: keyof CsvTexts['groups'], of: CsvCell, name: string, figures: SalesReport['totals']): CsvCell[] => [
+    texts.groups[by],
     of,
     name,
     figures.sales,
@@ -120,7 +139,7 @@ function reportRows({ totals, events, hours, kiosks, clerks, payments }: SalesRe
     ...hours.map((hour) => row('hour', { at: hour.from }, '', hour)),
     ...kiosks.map((kiosk) => row('kiosk', kiosk.kiosk, kiosk.name, kiosk)),
     ...clerks.map((clerk) => row('clerk', { id: clerk.clerk }, clerk.name, clerk)),
-    ...payments.map((payment) => row('payment', payment.payment, words.payments[payment.payment], payment)),
+    ...payments.map((payment) => row('payment', payment.payment, texts.payments[payment.payment], payment)),
   ];
 }
 

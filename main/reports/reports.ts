@@ -1,9 +1,9 @@
-import type { PrintLanguage } from '../../shared/api/printing';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import type { CodeCheck } from '../../shared/domain/codes';
 import type { ShiftView } from '../../shared/domain/shifts';
 import type { Locality } from '../../shared/domain/site';
+import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import type { Tickets } from '../tickets';
 import { exportCsv } from './exports';
@@ -35,7 +35,7 @@ export class Reports {
   }
 
   /** The column names are in this language. */
-  async exportCsv(query: ExportQuery, language: PrintLanguage): Promise<CsvFile> {
+  async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
     return exportCsv(query, language, {
       site: this.deps.site,
       locality: this.deps.locality(),

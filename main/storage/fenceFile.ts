@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { ENGLISH, localized, type MessageCode } from '../../shared/i18n/messages';
+import { localized, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { ioError } from './errors';
 import { fileSize, writeDurably } from './files';
 
@@ -9,7 +9,7 @@ const FILE = 'fences.json';
 
 const fenceSchema = z.object({
   /** What the kiosk tells its clerk. A removal has `removedFrom`, the slot from which it is in force, instead. */
-  reason: z.object({ code: z.enum(Object.keys(ENGLISH) as MessageCode[]), values: z.array(z.unknown()).readonly() }).optional(),
+  reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   removedFrom: z.int().optional(),
   /** The site's last chosen slot when the fence was lifted. */
   liftedAt: z.int().optional(),

@@ -1,5 +1,6 @@
 import type { Worker } from 'node:worker_threads';
 import type { WindowMode } from '../../shared/api/ipc';
+import { matchLanguage } from '../../shared/i18n/languages';
 import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
 import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
@@ -83,9 +84,9 @@ export async function startKioskInWorker(
       if (isShown()) ipc.send(route, update);
       void updatePicture?.();
     },
-    onLanguage(language) {
+    onMenuTexts(texts) {
       // A window that is locked to the counter has no menu.
-      if (mode !== 'counter') setupMenu(language, stop);
+      if (mode !== 'counter') setupMenu(texts, stop);
     },
     onStopping: limitShutdown,
     onStopped(status) {
@@ -100,7 +101,7 @@ export async function startKioskInWorker(
   const picture = switchValue('picture');
   const updatePicture = picture === '' ? null : setupPicture(window, kiosk.isSelling, picture, log);
 
-  const systemLanguage = app.getLocale().startsWith('de') ? 'de' : 'en';
+  const systemLanguage = matchLanguage(app.getLocale());
   const start = () => kiosk.start({ args: { ...args, rejoin }, installed, mode, systemLanguage });
   let started = await start();
   while (!started.ok) {

@@ -1,38 +1,8 @@
-import type { PrintLanguage } from '../../shared/api/printing';
+import type { Catalogue } from '../../shared/i18n/catalogue';
 import { Menu, nativeTheme } from './electron';
 
-const LABELS = {
-  en: {
-    stop: 'Exit this kiosk',
-    edit: 'Edit',
-    cut: 'Cut',
-    copy: 'Copy',
-    paste: 'Paste',
-    selectAll: 'Select all',
-    view: 'View',
-    system: 'System theme',
-    light: 'Light',
-    dark: 'Dark',
-    fullScreen: 'Full screen',
-  },
-  de: {
-    stop: 'Diesen Kiosk beenden',
-    edit: 'Bearbeiten',
-    cut: 'Ausschneiden',
-    copy: 'Kopieren',
-    paste: 'Einfügen',
-    selectAll: 'Alles auswählen',
-    view: 'Ansicht',
-    system: 'Systemeinstellung',
-    light: 'Hell',
-    dark: 'Dunkel',
-    fullScreen: 'Vollbild',
-  },
-} as const;
-
-/** Sets the menu, which is small because clerks find everything on the screen. Call it again when the language changes. */
-export function setupMenu(language: PrintLanguage, stop: () => void): void {
-  const labels = LABELS[language];
+/** Sets the application menu. It is small, because clerks find everything on the screen. Call it again when the language changes. */
+export function setupMenu(texts: Catalogue['menu'], stop: () => void): void {
   const theme = (label: string, source: 'system' | 'light' | 'dark') => ({
     label,
     type: 'radio' as const,
@@ -43,24 +13,24 @@ export function setupMenu(language: PrintLanguage, stop: () => void): void {
   });
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
-      { label: 'Kiosk', submenu: [{ label: labels.stop, accelerator: 'CommandOrControl+Q', click: stop }] },
+      { label: 'Kiosk', submenu: [{ label: texts.stop, accelerator: 'CommandOrControl+Q', click: stop }] },
       {
-        label: labels.edit,
+        label: texts.edit,
         submenu: [
-          { role: 'cut', label: labels.cut },
-          { role: 'copy', label: labels.copy },
-          { role: 'paste', label: labels.paste },
-          { role: 'selectAll', label: labels.selectAll },
+          { role: 'cut', label: texts.cut },
+          { role: 'copy', label: texts.copy },
+          { role: 'paste', label: texts.paste },
+          { role: 'selectAll', label: texts.selectAll },
         ],
       },
       {
-        label: labels.view,
+        label: texts.view,
         submenu: [
-          theme(labels.system, 'system'),
-          theme(labels.light, 'light'),
-          theme(labels.dark, 'dark'),
+          theme(texts.system, 'system'),
+          theme(texts.light, 'light'),
+          theme(texts.dark, 'dark'),
           { type: 'separator' },
-          { role: 'togglefullscreen', label: labels.fullScreen },
+          { role: 'togglefullscreen', label: texts.fullScreen },
         ],
       },
     ]),

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CALL_CHANNEL } from '../../shared/api/ipc';
+import { CATALOGUES } from '../../shared/i18n';
 import { localized } from '../../shared/i18n/messages';
 import { ASSISTANT_CASES, hostileArguments } from '../requests/testing/routeCases';
 import { watchSleep } from './kiosk';
@@ -213,7 +214,7 @@ it('the kiosk is told when the machine goes to sleep and when it wakes up', () =
 });
 
 it('the menu can edit text, but not reload the page or open developer tools', () => {
-  setupMenu('en', () => undefined);
+  setupMenu(CATALOGUES.en.menu, () => undefined);
   const roles = (entries: readonly MenuEntry[]): readonly string[] =>
     entries.flatMap(({ role, submenu = [] }) => [...(role === undefined ? [] : [role]), ...roles(submenu)]);
   expect(roles(world.menus[0]!)).toEqual(['cut', 'copy', 'paste', 'selectAll', 'togglefullscreen']);

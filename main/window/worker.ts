@@ -3,6 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { chosenPrinter, isOnItsWay } from '../../shared/api/printing';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
+import { CATALOGUES } from '../../shared/i18n';
 import { appError } from '../../shared/i18n/messages';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { limitShutdown } from '../kiosk/failStop';
@@ -102,8 +103,8 @@ async function loadSaved(data: string, installed: Installation | null): Promise<
 function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { settings, savedQueue }: Saved, routes: StartRoutes): void {
   void kiosk.stopped.then(main.onStopped);
   const language = () => settings.get().language ?? systemLanguage;
-  void main.onLanguage(language());
-  settings.subscribe(() => void main.onLanguage(language()));
+  void main.onMenuTexts(CATALOGUES[language()].menu);
+  settings.subscribe(() => void main.onMenuTexts(CATALOGUES[language()].menu));
 
   const pdf: DocumentPrinter = (pages, size) => main.printToPdf(pages, size).catch(throwPdfFailed);
   const { printers, submit, find, cancel } = main;

@@ -24,7 +24,7 @@ export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] 
 
 /**
  * Calls a route of the main process once. Screens read with `useRoute` and change the log with `useAction`.
- * @throws Told with the main process's message if it refuses
+ * @throws AppError with the main process's message if it refuses
  */
 export async function call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
   const reply = await window.kiosk.call(route, argument);

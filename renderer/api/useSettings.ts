@@ -1,6 +1,7 @@
 import type { Settings } from '../../shared/api/settings';
 import { DEFAULT_SETTINGS } from '../../shared/constants';
-import { LANGUAGES, setLanguage } from '../messages';
+import { matchLanguage } from '../../shared/i18n/languages';
+import { setLanguage } from '../messages';
 import { notify } from './call';
 import { cached, queryClient, useRoute } from './queries';
 
@@ -22,7 +23,7 @@ function change(setting: Partial<Settings>): void {
 /** Sets the page's language and theme. Until the settings are loaded, these are the machine's. */
 export function applySettings(): void {
   const settings = currentSettings();
-  const language = settings.language ?? LANGUAGES.find((known) => navigator.language.startsWith(known)) ?? 'en';
+  const language = settings.language ?? matchLanguage(navigator.language);
   document.documentElement.dataset.theme = settings.theme;
   document.documentElement.lang = language;
   setLanguage(language);

@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
+import { CATALOGUES } from '../../shared/i18n';
+import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { routeQuery } from '../api/queries';
-import { LANGUAGES, type Language, language, messages, setLanguage, useLanguage } from '../messages';
+import { messages, setLanguage, useLanguage } from '../messages';
 import { Segmented } from '../ui/Segmented';
 import { CodeStep } from './CodeStep';
 import { FileStep } from './FileStep';
@@ -15,7 +17,7 @@ const STEPS = ['file', 'code', 'options'] as const;
 
 /** Sets up this machine: the kiosk's file, its code, and some options. */
 export function Assistant() {
-  useLanguage();
+  const language = useLanguage();
   const state = useQuery({ ...routeQuery('state'), refetchInterval: LOOK_MS }).data ?? null;
   const [file, setFile] = useState<FoundFile | null>(null);
   const [opened, setOpened] = useState<OpenedFile | null>(null);
@@ -27,8 +29,8 @@ export function Assistant() {
         <h1>{messages.assistant.title}</h1>
         <Segmented
           label={messages.language.label}
-          value={language()}
-          options={LANGUAGES.map((value) => ({ value, label: messages.language[value] }))}
+          value={language}
+          options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
           onChange={choose}
         />
       </header>

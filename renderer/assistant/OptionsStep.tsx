@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import type { AssistantState, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
-import { language, messages } from '../messages';
+import { messages, useLanguage } from '../messages';
 import { FaultLine } from '../ui/Fault';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
@@ -24,9 +24,10 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
   const busy = install.isPending || install.isSuccess;
   const named = printers.flatMap(({ name, label }) => (name === null ? [] : [{ name, label }]));
   const printer = chosen ?? printers.find(({ isDefault }) => isDefault)?.name ?? FOLDER;
+  const language = useLanguage();
   const finish = (event: FormEvent) => {
     event.preventDefault();
-    const choices = { kioskMode, printsAtOnce, startAtLogin, language: language(), printer: printer === FOLDER ? null : printer };
+    const choices = { kioskMode, printsAtOnce, startAtLogin, language, printer: printer === FOLDER ? null : printer };
     install.mutate(choices);
   };
   return (

@@ -55,12 +55,12 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   return (
     <div className="console">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <div ref={output} className="console-output" role="log" aria-label={messages.console.title} tabIndex={0}>
-        {entries.length === 0 && <p className="console-hint">{messages.console.hint}</p>}
+      <div ref={output} className="console-output" role="log" aria-label={messages.commandConsole.title} tabIndex={0}>
+        {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
-            <pre className={entry.ok ? '' : 'console-refused'}>{entry.text ?? messages.console.running}</pre>
+            <pre className={entry.ok ? '' : 'console-refused'}>{entry.text ?? messages.commandConsole.running}</pre>
           </div>
         ))}
       </div>
@@ -73,7 +73,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
         <input
           className="console-input"
           ref={input}
-          aria-label={messages.console.prompt}
+          aria-label={messages.commandConsole.prompt}
           value={line.text}
           autoComplete="off"
           autoCapitalize="off"
@@ -85,7 +85,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           onKeyDown={recall}
         />
         <button type="submit" className="button button-primary" disabled={line.text.trim() === ''}>
-          {messages.console.run}
+          {messages.commandConsole.run}
         </button>
       </form>
     </div>

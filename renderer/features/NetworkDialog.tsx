@@ -8,7 +8,7 @@ export function NetworkDialog({ title, onClose }: { title: string; onClose: () =
       <p className="dialog-warning">{messages.reserve.notNow}</p>
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>
-          {messages.open.close}
+          {messages.openSales.close}
         </button>
       </div>
     </Dialog>

@@ -31,7 +31,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
           {saleText(sale.sale, items, tickets)} · {money(total, view.site.currency)}
         </span>
         {away && <span className="open-said">{messages.print.away}</span>}
-        {claimed && <span className="open-said">{messages.open.unfinished}</span>}
+        {claimed && <span className="open-said">{messages.openSales.unfinished}</span>}
         <span className="quiet">
           {logTime(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.header.kiosk(sale.kiosk)}
         </span>
@@ -40,11 +40,11 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
         <button
           type="button"
           className="button button-primary"
-          aria-label={messages.open.printSale(sale.sale)}
+          aria-label={messages.openSales.printSale(sale.sale)}
           onClick={() => onPrint(sale.sale)}
         >
           <Printer aria-hidden="true" />
-          {messages.open.print}
+          {messages.openSales.print}
         </button>
       </div>
     </li>

@@ -4,7 +4,7 @@ import type { Numbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { ticketRanges } from '../../shared/i18n/ticketText';
-import { type Language, language, messages } from '../messages';
+import { messages } from '../messages';
 import { fullDate, money } from '../ui/format';
 import { orderText } from './orderText';
 
@@ -22,65 +22,46 @@ interface CommandText {
   readonly done: (logged: LoggedCommand, terms: SiteTerms) => string;
 }
 
-const done = () => translated({ en: 'done', de: 'erledigt' });
+const done = () => messages.commands.done;
 
-/** A new command needs its words here, in each language. */
+/** A new command needs an entry here, and its phrases in `log.ts` of each language in shared/i18n. */
 export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> = {
   buy: {
-    asked: ({ items = [] }, { events }) => {
-      const what = orderText(items, events);
-      return translated({ en: `Buy ${what}`, de: `Kauf ${what}` });
-    },
-    done: ({ result: { sale = '', tickets = [] } }) => `${saleText(sale)}, ${numbersText(tickets)}`,
+    asked: ({ items = [] }, { events }) => messages.commands.buy(orderText(items, events)),
+    done: ({ result: { sale = '', tickets = [] } }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
   },
   cancel: {
-    asked: ({ target = '' }) => translated({ en: `Cancel ${target}`, de: `${target} abbrechen` }),
-    done: ({ result }) =>
-      result.sale === undefined
-        ? translated({ en: 'never sold', de: 'nie verkauft' })
-        : `${saleText(result.sale)} ${translated({ en: 'undone', de: 'storniert' })}${backText(result)}`,
+    asked: ({ target = '' }) => messages.commands.cancel(target),
+    done: ({ result: { sale, tickets = [] } }) => {
+      if (sale === undefined) return messages.commands.neverSold;
+      return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(numbersText(tickets))}`);
+    },
   },
   void: {
     asked: ({ sale = '', n, reason }) =>
-      (n === undefined
-        ? translated({ en: `Refund sale ${sale}`, de: `Verkauf ${sale} erstatten` })
-        : translated({ en: `Refund ${countText(n)} of sale ${sale}`, de: `${countText(n)} von Verkauf ${sale} erstatten` })) +
+      (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    done: ({ result: { tickets = [] } }) => `${numbersText(tickets)} ${translated({ en: 'refunded', de: 'erstattet' })}`,
+    done: ({ result: { tickets = [] } }) => messages.commands.refunded(numbersText(tickets)),
   },
   payment: {
-    asked: ({ sale = '' }) => translated({ en: `Correct the payment of sale ${sale}`, de: `Zahlung von Verkauf ${sale} korrigieren` }),
+    asked: ({ sale = '' }) => messages.commands.correctPayment(sale),
     done: ({ result: { payment } }) => messages.payment.kinds[payment?.kind ?? 'free'],
   },
   print: {
-    asked: ({ n = 0, sale = '', receipt }) =>
-      receipt
-        ? translated({ en: `Print the receipt of sale ${sale}`, de: `Beleg von Verkauf ${sale} drucken` })
-        : translated({ en: `Print ${countText(n)} of sale ${sale}`, de: `${countText(n)} von Verkauf ${sale} drucken` }),
+    asked: ({ n = 0, sale = '', receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
     done: copiesText,
   },
   confirm: {
     asked: ({ n = 0, sale = '', receipt, missing }) => {
-      const what = receipt ? messages.print.receipt : countText(n);
-      return missing
-        ? translated({ en: `${what} of sale ${sale} not printed`, de: `${what} von Verkauf ${sale} nicht gedruckt` })
-        : translated({ en: `${what} of sale ${sale} printed`, de: `${what} von Verkauf ${sale} gedruckt` });
+      const what = receipt ? messages.print.receipt : messages.commands.tickets(n);
+      return missing ? messages.commands.notPrinted(what, sale) : messages.commands.printed(what, sale);
     },
     done,
   },
   admit: {
-    asked: ({ change, number = 0, event: id = '', sale = '' }, terms) => {
-      const event = eventName(id, terms);
-      const what =
-        change === 'out'
-          ? translated({ en: 'Check-out', de: 'Auslass' })
-          : change === 'undo'
-            ? translated({ en: 'Scan undone', de: 'Scan zurückgenommen' })
-            : translated({ en: 'Check-in', de: 'Einlass' });
-      return translated({
-        en: `${what}: ticket ${number} of ${event}, sale ${sale}`,
-        de: `${what}: Ticket ${number} für ${event}, Verkauf ${sale}`,
-      });
+    asked: ({ change, number = 0, event = '', sale = '' }, terms) => {
+      const kind = messages.commands.scanKinds[change === 'out' || change === 'undo' ? change : 'in'];
+      return messages.commands.scan(kind, number, eventName(event, terms), sale);
     },
     done,
   },
@@ -89,23 +70,19 @@ export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> =
   shift: { asked: ({ action }, terms) => (action?.op === 'shift' ? shiftText(action.action, terms) : ''), done },
   hold: {
     asked: ({ action }, terms) => (action?.op === 'hold' ? holdText(action.action, terms) : ''),
-    done: ({ result: { hold } }) => translated({ en: `hold ${hold}`, de: `Reservierung ${hold}` }),
+    done: ({ result: { hold = '' } }) => messages.commands.held(hold),
   },
   change: { asked: ({ change = '' }) => messages.log.change(change), done },
   lend: {
-    asked: () => translated({ en: 'Take a reserve', de: 'Vorrat anlegen' }),
+    asked: () => messages.commands.lend,
     done: ({ result: { reserve, lent = [] } }, terms) =>
-      reserve === undefined
-        ? translated({ en: 'nothing lent', de: 'nichts zugeteilt' })
-        : `${translated({ en: 'reserve', de: 'Vorrat' })} ${reserve}: ${reserveText(lent, terms)}`,
+      reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, reserveText(lent, terms)),
   },
-  settle: { asked: ({ reserve }) => translated({ en: `Settle reserve ${reserve}`, de: `Vorrat ${reserve} abrechnen` }), done: reportText },
-  import: { asked: () => translated({ en: 'Import from a ledger', de: 'Import aus einem Vorratsbuch' }), done: reportText },
+  settle: { asked: ({ reserve = '' }) => messages.commands.settle(reserve), done: reportText },
+  import: { asked: () => messages.commands.import, done: reportText },
   'write-off': {
-    asked: ({ reserve, change }) =>
-      change === 'stolen'
-        ? translated({ en: `Write off reserve ${reserve} as stolen`, de: `Vorrat ${reserve} als gestohlen abschreiben` })
-        : translated({ en: `Write off reserve ${reserve}`, de: `Vorrat ${reserve} abschreiben` }),
+    asked: ({ reserve = '', change }) =>
+      change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
     done: ({ result }, terms) => restText(result, terms) || done(),
   },
 };
@@ -114,32 +91,9 @@ export function eventName(id: string, { events }: SiteTerms): string {
   return events.find((event) => event.id === id)?.name ?? id;
 }
 
-/** The text in the window's language. */
-function translated(texts: Readonly<Record<Language, string>>): string {
-  return texts[language()];
-}
-
-function saleText(sale: string): string {
-  return translated({ en: `sale ${sale}`, de: `Verkauf ${sale}` });
-}
-
-/** For example "2 tickets". */
-function countText(n: number): string {
-  return `${n} ${ticketWord(n)}`;
-}
-
 /** For example "tickets 4-5". */
 function numbersText(tickets: readonly number[]): string {
-  return `${ticketWord(tickets.length)} ${ticketRanges(tickets)}`;
-}
-
-function ticketWord(n: number): string {
-  return n === 1 ? translated({ en: 'ticket', de: 'Ticket' }) : translated({ en: 'tickets', de: 'Tickets' });
-}
-
-/** The tickets that can be sold again. */
-function backText({ tickets = [] }: LoggedCommand['result']): string {
-  return tickets.length === 0 ? '' : `, ${numbersText(tickets)} ${translated({ en: 'back in the pool', de: 'wieder frei' })}`;
+  return messages.commands.numbers(ticketRanges(tickets), tickets.length);
 }
 
 /** For example "Match 11-20, Final 1-5". */
@@ -147,156 +101,99 @@ function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
   return items.map(({ event, tickets }) => `${eventName(event, terms)} ${ticketRanges(tickets)}`).join(', ');
 }
 
-/** What became of the numbers that a reserve still had. */
+/** Describes what became of the numbers that a reserve still had. */
 function restText({ freed = [], heldBack = [] }: LoggedCommand['result'], terms: SiteTerms): string {
-  return parts(
-    freed.length === 0 ? '' : `${reserveText(freed, terms)} ${translated({ en: 'back in the pool', de: 'wieder frei' })}`,
-    heldBack.length === 0 ? '' : `${reserveText(heldBack, terms)} ${translated({ en: 'out of sale', de: 'gesperrt' })}`,
+  return join(
+    freed.length > 0 && messages.commands.freed(reserveText(freed, terms)),
+    heldBack.length > 0 && messages.commands.heldBack(reserveText(heldBack, terms)),
   );
 }
 
 function reportText({ result }: LoggedCommand, terms: SiteTerms): string {
   const { sales = [], notes = [] } = result;
-  return parts(
-    sales.length === 1
-      ? `${saleText(sales[0]!.sale)} ${translated({ en: 'reported', de: 'gemeldet' })}`
-      : translated({ en: `${sales.length || 'no'} sales reported`, de: `${sales.length || 'keine'} Verkäufe gemeldet` }),
+  return join(
+    sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
     restText(result, terms),
-    ...notes.map((note) => messages.said(describeNote(note))),
+    ...notes.map((note) => messages.formatMessage(describeNote(note))),
   );
 }
 
 function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string {
-  const again = copies.filter((copy) => copy > 0).length;
-  const originals = copies.length - again;
-  if (receipt) return again === 0 ? translated({ en: 'original', de: 'Original' }) : messages.print.copy(copies[0] ?? 0);
-  if (again === 0) return translated({ en: 'originals', de: 'Originale' });
-  if (originals === 0) return translated({ en: 'copies', de: 'Kopien' });
-  return translated({ en: `${originals} originals, ${again} copies`, de: `${originals} Originale, ${again} Kopien` });
+  const reprints = copies.filter((copy) => copy > 0).length;
+  const originals = copies.length - reprints;
+  if (receipt) return reprints === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
+  if (reprints === 0) return messages.commands.originals;
+  return originals === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originals, reprints);
 }
 
 function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], terms: SiteTerms): string {
-  const { currency, timeZone } = terms;
+  const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
-  const prices = (some: readonly { readonly price: number; readonly what: string }[]) =>
-    some.map(({ what, price }) => `${what} ${price === 0 ? messages.sell.free : money(price, currency)}`).join(', ');
-  const named = (some: readonly CategorySpec[]) =>
-    some
-      .map(({ name, price, quota }) => prices([{ what: name, price }]) + (quota === undefined ? '' : ` (${quotaText(quota)})`))
-      .join(', ');
+  const date = (time: string | null) => (time === null ? null : fullDate(time, terms.timeZone));
+  const priced = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : money(price, terms.currency)}`;
+  const categoriesText = (categories: readonly CategorySpec[] = []) =>
+    categories.map(({ name, price, quota }) => priced(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
   switch (action.kind) {
     case 'open':
-      return translated({ en: `Event ${event} opened`, de: `Veranstaltung ${event} geöffnet` });
+      return texts.eventOpened(event);
     case 'close':
-      return translated({ en: `Event ${event} closed`, de: `Veranstaltung ${event} geschlossen` });
+      return texts.eventClosed(event);
     case 'cancel':
-      return translated({ en: `Event ${event} cancelled`, de: `Veranstaltung ${event} abgesagt` });
+      return texts.eventCancelled(event);
     case 'create': {
-      const { capacity, categories, keep } = action.event;
-      const what = parts(countText(capacity), named(categories), keep ? keepText(keep) : '');
-      return translated({ en: `Event ${event} created: ${what}`, de: `Veranstaltung ${event} angelegt: ${what}` });
+      const { capacity, categories, keep = 0 } = action.event;
+      return texts.eventCreated(event, join(texts.tickets(capacity), categoriesText(categories), keep > 0 && texts.keep(keep)));
     }
     case 'change': {
-      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories } = action;
-      const what = parts(
-        name === undefined ? '' : nameText(name),
-        starts === undefined ? '' : startsText(starts, timeZone),
-        ends === undefined ? '' : endsText(ends, timeZone),
-        salesEnd === undefined ? '' : salesEndText(salesEnd, timeZone),
-        capacity === undefined ? '' : countText(capacity),
-        reentry === undefined ? '' : reentryText(reentry),
-        keep === undefined ? '' : keepText(keep),
-        categories === undefined ? '' : named(categories),
-        action.prices === undefined ? '' : prices(action.prices.map(({ category, price }) => ({ what: category, price }))),
-        (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
+      const { name, starts, ends, salesEnd, capacity, reentry, keep, categories, prices = [], quotas = [] } = action;
+      const details = join(
+        name !== undefined && texts.name(name),
+        starts !== undefined && texts.starts(date(starts)),
+        ends !== undefined && texts.ends(date(ends)),
+        salesEnd !== undefined && texts.salesEnd(date(salesEnd)),
+        capacity !== undefined && texts.tickets(capacity),
+        reentry !== undefined && texts.reentry(reentry),
+        keep !== undefined && texts.keep(keep),
+        categoriesText(categories),
+        prices.map(({ category, price }) => priced(category, price)).join(', '),
+        quotas.map(({ category, quota }) => `${category} ${texts.quota(quota)}`).join(', '),
       );
-      return translated({ en: `Event ${event} changed: ${what}`, de: `Veranstaltung ${event} geändert: ${what}` });
+      return texts.eventChanged(event, details);
     }
   }
 }
 
-function quotaText(quota: number | null): string {
-  if (quota === null) return translated({ en: 'without a quota', de: 'ohne Kontingent' });
-  return translated({ en: `at most ${quota}`, de: `höchstens ${quota}` });
-}
-
-function keepText(keep: number): string {
-  if (keep === 0) return translated({ en: 'no reserves', de: 'keine Vorräte' });
-  return translated({ en: `keep ${keep} at each kiosk`, de: `Vorrat von ${keep} je Kiosk` });
-}
-
-function nameText(name: string): string {
-  return translated({ en: `name ${name}`, de: `Name ${name}` });
-}
-
-function endsText(ends: string | null, timeZone: string): string {
-  if (ends === null) return translated({ en: 'ends after three hours', de: 'endet nach drei Stunden' });
-  return translated({ en: `ends ${fullDate(ends, timeZone)}`, de: `endet ${fullDate(ends, timeZone)}` });
-}
-
-function salesEndText(salesEnd: string | null, timeZone: string): string {
-  if (salesEnd === null) return translated({ en: 'on sale until it ends', de: 'Verkauf bis zum Ende' });
-  return translated({ en: `sales end ${fullDate(salesEnd, timeZone)}`, de: `Verkauf bis ${fullDate(salesEnd, timeZone)}` });
-}
-
-function reentryText(reentry: boolean): string {
-  return reentry
-    ? translated({ en: 're-entry allowed', de: 'Wiedereinlass erlaubt' })
-    : translated({ en: 'no re-entry', de: 'kein Wiedereinlass' });
-}
-
-function startsText(starts: string | null, timeZone: string): string {
-  if (starts === null) return translated({ en: 'no date', de: 'ohne Termin' });
-  const when = fullDate(starts, timeZone);
-  return translated({ en: `starts ${when}`, de: `beginnt ${when}` });
-}
-
 function clerkText({ kind, target, name, permissions, active, newPin }: Extract<LoggedAction, { op: 'clerk' }>['action']): string {
-  const may = permissions?.map((permission) => messages.clerks.permissions[permission]).join(', ');
-  const what = parts(
-    name === undefined ? '' : nameText(name),
-    may === undefined
-      ? ''
-      : may === ''
-        ? translated({ en: 'no permissions', de: 'keine Berechtigungen' })
-        : translated({ en: `permissions: ${may}`, de: `Berechtigungen: ${may}` }),
-    newPin ? translated({ en: 'new PIN', de: 'neue PIN' }) : '',
-    active === undefined
-      ? ''
-      : active
-        ? translated({ en: 'can sign in again', de: 'darf sich wieder anmelden' })
-        : translated({ en: 'can no longer sign in', de: 'darf sich nicht mehr anmelden' }),
+  const texts = messages.commands;
+  const details = join(
+    name !== undefined && texts.name(name),
+    permissions !== undefined && texts.permissions(permissions.map((permission) => messages.clerks.permissions[permission]).join(', ')),
+    newPin === true && texts.newPin,
+    active !== undefined && texts.active(active),
   );
-  return kind === 'add'
-    ? translated({ en: `Clerk ${target} added: ${what}`, de: `Mitarbeiter ${target} angelegt: ${what}` })
-    : translated({ en: `Clerk ${target} changed: ${what}`, de: `Mitarbeiter ${target} geändert: ${what}` });
+  return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
 }
 
 function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { currency }: SiteTerms): string {
   switch (action.kind) {
-    case 'open': {
-      const amount = money(action.float, currency);
-      return translated({ en: `Shift opened with ${amount}`, de: `Schicht mit ${amount} geöffnet` });
-    }
+    case 'open':
+      return messages.commands.shiftOpened(money(action.float, currency));
     case 'close':
-      return translated({ en: `Shift ${action.shift} closed`, de: `Schicht ${action.shift} geschlossen` });
+      return messages.commands.shiftClosed(action.shift);
     case 'in':
-    case 'out': {
-      const { kind, cents, reason } = action;
-      const amount = money(cents, currency);
-      return kind === 'in'
-        ? translated({ en: `${amount} paid in (${reason})`, de: `${amount} eingelegt (${reason})` })
-        : translated({ en: `${amount} paid out (${reason})`, de: `${amount} entnommen (${reason})` });
-    }
+      return messages.commands.paidIn(money(action.cents, currency), action.reason);
+    case 'out':
+      return messages.commands.paidOut(money(action.cents, currency), action.reason);
   }
 }
 
 function holdText(action: Extract<LoggedAction, { op: 'hold' }>['action'], terms: SiteTerms): string {
-  if (action.kind === 'release') return translated({ en: `Release hold ${action.hold}`, de: `Reservierung ${action.hold} freigeben` });
-  const [what, until] = [`${countText(action.n)}, ${eventName(action.event, terms)}`, fullDate(action.until, terms.timeZone)];
-  return translated({ en: `Hold ${what} for ${action.for} until ${until}`, de: `${what} für ${action.for} reservieren bis ${until}` });
+  if (action.kind === 'release') return messages.commands.release(action.hold);
+  const what = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
+  return messages.commands.hold(what, action.for, fullDate(action.until, terms.timeZone));
 }
 
-function parts(...some: readonly string[]): string {
-  return some.filter((part) => part !== '').join('; ');
+/** Joins the parts that are present with semicolons. */
+function join(...parts: readonly (string | false)[]): string {
+  return parts.filter(Boolean).join('; ');
 }

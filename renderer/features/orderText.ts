@@ -12,7 +12,7 @@ function apart(name: string): string {
 
 /** One line of an order: "2 × Match, Adult". */
 export function lineText(n: number, event: string, category: string): string {
-  return messages.open.line(n, apart(event), apart(category));
+  return messages.openSales.line(n, apart(event), apart(category));
 }
 
 /** Several lines: "2 × Match, Adult + 1 × Match, Child". */
@@ -20,7 +20,7 @@ export function orderText(
   items: readonly { readonly event: string; readonly category: string; readonly n: number }[],
   events: readonly EventState[],
 ): string {
-  return messages.open.what(
+  return messages.openSales.what(
     items.map(({ event: id, category, n }) => {
       const event = events.find((other) => other.id === id);
       return lineText(n, event?.name ?? id, event?.categories.find((other) => other.id === category)?.name ?? category);
@@ -32,12 +32,14 @@ export function orderText(
 export function soldText(
   items: readonly { readonly eventName: string; readonly categoryName: string; readonly tickets: readonly number[] }[],
 ): string {
-  return messages.open.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
+  return messages.openSales.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
 }
 
 /** A sale with its ticket numbers. Several events have the same numbers, so then only how many. */
 export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
-  return severalEvents(items) ? messages.print.sale(sale, tickets.length) : messages.open.sale(sale, ticketRanges(tickets), tickets.length);
+  return severalEvents(items)
+    ? messages.print.sale(sale, tickets.length)
+    : messages.openSales.sale(sale, ticketRanges(tickets), tickets.length);
 }
 
 /** Whether these belong to several events. */

@@ -8,7 +8,7 @@ const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const
 /** The messages in the header, as far as there is room: nothing on the screen moves when one comes or goes. */
 export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[]; onLook: () => void }) {
   return (
-    <section className={`notices notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.open.title}>
+    <section className={`notices notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
       <ul>
         {notices.map((notice) => {
           const Icon = ICONS[notice.kind];
@@ -23,7 +23,7 @@ export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[
         })}
       </ul>
       {notices.length > 0 && (
-        <button type="button" className="notices-open" aria-label={messages.open.look} onClick={onLook}>
+        <button type="button" className="notices-open" aria-label={messages.openSales.look} onClick={onLook}>
           <ChevronRight aria-hidden="true" />
         </button>
       )}

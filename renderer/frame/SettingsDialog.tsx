@@ -1,7 +1,9 @@
 import { allows } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
+import { CATALOGUES } from '../../shared/i18n';
+import { LANGUAGES } from '../../shared/i18n/languages';
 import { useSettings } from '../api/useSettings';
-import { LANGUAGES, language, messages } from '../messages';
+import { messages, useLanguage } from '../messages';
 import { Dialog } from '../ui/Dialog';
 import { Segmented } from '../ui/Segmented';
 
@@ -11,12 +13,13 @@ const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 /** Language and theme. A clerk also sets the sounds, and a manager the automatic lock. */
 export function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
   const [{ theme, lockMinutes, sound }, change] = useSettings();
+  const language = useLanguage();
   return (
     <Dialog title={messages.settings.title} onClose={onClose}>
       <Segmented
         label={messages.language.label}
-        value={language()}
-        options={LANGUAGES.map((value) => ({ value, label: messages.language[value] }))}
+        value={language}
+        options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
         onChange={(next) => change({ language: next })}
       />
       <Segmented

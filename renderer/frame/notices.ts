@@ -29,7 +29,7 @@ export function isNew({ session, applied }: KioskView): boolean {
 
 /** Why this kiosk does not sell or vote, the most important reason first. @param onReadmit null if that is not possible now */
 export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit: ((kiosk: number) => void) | null): readonly NoticeItem[] {
-  const why = view.why === null ? null : messages.why(view.why, view.kiosk.id);
+  const why = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const starting = view.connection === 'starting';
   if (view.problem !== null) {
     const code = view.why?.kind === 'problem' ? { code: view.why.said.code } : {};
@@ -66,7 +66,7 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
       text: messages.state.certificateText,
     });
   for (const warning of view.warnings) {
-    const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.said(warning) };
+    const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
     if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
     else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning });
   }
@@ -77,7 +77,12 @@ function offlineNotice(view: KioskView): NoticeItem {
   const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
   const [title, text] = leftHere(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
   // The cause may be something that the operator can correct.
-  return { id: 'alone', kind: 'waiting', title, text: view.why !== null && 'said' in view.why ? messages.said(view.why.said) : text };
+  return {
+    id: 'alone',
+    kind: 'waiting',
+    title,
+    text: view.why !== null && 'said' in view.why ? messages.formatMessage(view.why.said) : text,
+  };
 }
 
 /** A kiosk that sells alone prints on. The clerk must not miss the customers whose tickets it skips. */
@@ -95,7 +100,7 @@ export function notesText(notes: readonly Note[]): string {
     groups.set(cause, [...(groups.get(cause) ?? []), note]);
   }
   const sentences = [...groups.values()].map(([first, ...more]) => {
-    const text = capitalize(messages.said(describeNote(first!)));
+    const text = capitalize(messages.formatMessage(describeNote(first!)));
     return more.length === 0 ? `${text}.` : `${text}. ${messages.reserve.likewise(more.length)}`;
   });
   return sentences.join(' ');
@@ -105,10 +110,10 @@ export function notesText(notes: readonly Note[]): string {
 export function openNotices({ actions, unprinted, elsewhere }: OpenSales): readonly NoticeItem[] {
   const checking = actions.filter(({ response }) => response === null).length;
   const counts = [
-    [checking, messages.open.checking],
-    [actions.length - checking, messages.open.answered],
-    [unprinted.length, messages.open.unprinted],
-    [elsewhere.filter((sale) => sale.away).length, messages.open.elsewhere],
+    [checking, messages.openSales.checking],
+    [actions.length - checking, messages.openSales.answered],
+    [unprinted.length, messages.openSales.unprinted],
+    [elsewhere.filter((sale) => sale.away).length, messages.openSales.elsewhere],
   ] as const;
   const title = counts.flatMap(([n, words]) => (n === 0 ? [] : [words(n)])).join(' · ');
   return title === '' ? [] : [{ id: 'open-sales', kind: checking > 0 ? 'waiting' : 'note', title }];

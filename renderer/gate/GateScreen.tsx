@@ -174,7 +174,7 @@ function DelayedScans() {
             </span>
             {response !== null && (
               <button type="button" className="button" onClick={singleTap(() => void acknowledge(requestId))}>
-                {messages.open.seen}
+                {messages.openSales.seen}
               </button>
             )}
           </li>

@@ -10,8 +10,8 @@ export function MembershipHistory({ view }: { view: KioskView }) {
   const { data: changes, error, isPending } = useRoute('membershipChanges');
   const name = (id: string) => view.session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
   return (
-    <section className="card history" aria-label={messages.history.title}>
-      <h3>{messages.history.title}</h3>
+    <section className="card history" aria-label={messages.membership.title}>
+      <h3>{messages.membership.title}</h3>
       <FaultLine fault={error} />
       {isPending && <p className="empty">{messages.state.loadingList}</p>}
       <ol>
@@ -36,10 +36,10 @@ export function MembershipHistory({ view }: { view: KioskView }) {
 function describeChange({ kind, change, generation }: MembershipChange): string {
   switch (kind) {
     case 'founding':
-      return messages.history.founding;
+      return messages.membership.founding;
     case 'recovery':
       return messages.kiosks.generation(generation);
     case 'configuration':
-      return change === null ? messages.history.unknown : messages.log.change(change);
+      return change === null ? messages.membership.unknown : messages.log.change(change);
   }
 }

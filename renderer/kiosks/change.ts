@@ -1,8 +1,7 @@
 import type { Request } from '../../shared/api/requests';
-import type { ProgressResponse, Response } from '../../shared/api/responses';
+import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { Change } from '../../shared/commands/change';
-import type { RefusalOnScreen } from '../messages';
 
 export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' }>;
 
@@ -19,7 +18,7 @@ export type ChangeState =
     }
   | { readonly kind: 'done'; readonly request: ChangeRequest; readonly members: readonly KioskId[] }
   | { readonly kind: 'taken_back'; readonly kiosk: KioskId }
-  | { readonly kind: 'refused'; readonly refusal: RefusalOnScreen };
+  | { readonly kind: 'refused'; readonly refusal: Pick<Refusal, 'message' | 'said'> };
 
 /** The kind of change. `add_kiosk` is the same as `change add`. */
 export function changeKind(request: ChangeRequest): Change['kind'] {

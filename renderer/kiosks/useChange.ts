@@ -43,7 +43,7 @@ export function useChange(visible: boolean): ChangeWork {
     },
     takeBack: (target) =>
       void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalFault(response))),
-    refuse: (message) => setState({ kind: 'refused', refusal: { reason: 'bad_request', message } }),
+    refuse: (message) => setState({ kind: 'refused', refusal: { message } }),
   };
 }
 

@@ -117,10 +117,12 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
       <strong>{asked(command, terms)}</strong>
       <span className="quiet"> → </span>
       {result.reason === 'lent' ? (
-        <span className="quiet">{messages.log.lent}</span>
+        <span className="quiet">{messages.log.reasons.lent}</span>
       ) : (
         <span className={result.ok && !result.notes?.some(isAlarm) ? 'log-good' : 'log-bad'}>
-          {result.ok ? done(command, terms) : messages.log.refused(result.reason)}
+          {result.ok
+            ? done(command, terms)
+            : messages.log.refused(result.reason === undefined ? messages.log.notDone : messages.log.reasons[result.reason])}
         </span>
       )}
     </span>

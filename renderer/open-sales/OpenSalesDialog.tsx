@@ -38,9 +38,9 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
     close.current?.focus();
   }, []);
   return (
-    <Dialog title={messages.open.title} onClose={onClose}>
+    <Dialog title={messages.openSales.title} onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <section className="open-list" aria-label={messages.open.title} tabIndex={0}>
+      <section className="open-list" aria-label={messages.openSales.title} tabIndex={0}>
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>
@@ -54,15 +54,15 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
         )}
         {children}
         {open !== null && !isOffline(view) && actions.length + unprinted.length + away.length === 0 && (
-          <p className="open-none">{messages.open.none}</p>
+          <p className="open-none">{messages.openSales.none}</p>
         )}
-        {unprinted.length > 0 && <h3>{messages.open.unprintedTitle}</h3>}
+        {unprinted.length > 0 && <h3>{messages.openSales.unprintedTitle}</h3>}
         <ul>
           {unprinted.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
-        {away.length > 0 && <h3>{messages.open.elsewhereTitle}</h3>}
+        {away.length > 0 && <h3>{messages.openSales.elsewhereTitle}</h3>}
         <ul>
           {away.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
@@ -71,7 +71,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
       </section>
       <div className="dialog-actions">
         <button ref={close} type="button" className="button" onClick={onClose}>
-          {messages.open.close}
+          {messages.openSales.close}
         </button>
       </div>
     </Dialog>
@@ -91,7 +91,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           {messages.actions.states[state]} · {COMMAND_TEXTS[command.op].asked(command, { ...view.site, events: view.events, clerks })}
         </strong>
         <span>
-          {sale !== null && sale.status !== 'live' ? messages.open.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
+          {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
         </span>
         <FaultLine fault={cancel.fault} className="open-said" />
         <span className="quiet">
@@ -101,18 +101,18 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
       <div className="open-actions">
         {state === 'checking' && command.op === 'buy' && (
           <button type="button" className="button" onClick={() => void cancel.run({ op: 'cancel', target: command.requestId })}>
-            {messages.open.cancelSale}
+            {messages.openSales.cancelSale}
           </button>
         )}
         {sale?.status === 'live' && (
           <button type="button" className="button button-primary" onClick={() => onPrint(sale.sale)}>
             <Printer aria-hidden="true" />
-            {messages.open.print}
+            {messages.openSales.print}
           </button>
         )}
         {response !== null && (
           <button type="button" className="button" onClick={singleTap(() => void acknowledge(command.requestId))}>
-            {messages.open.seen}
+            {messages.openSales.seen}
           </button>
         )}
       </div>
@@ -129,7 +129,7 @@ function actionState({ response, cancelling }: ActionView) {
 
 /** How an action has ended, and what the clerk still has to do. */
 function outcomeText({ response, cancelling }: ActionView, currency: string): ReactNode {
-  if (response === null) return cancelling ? messages.open.cancellingText : checkingText();
+  if (response === null) return cancelling ? messages.openSales.cancellingText : checkingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (
       messages.result.cancelledText

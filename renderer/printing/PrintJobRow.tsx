@@ -23,8 +23,8 @@ export function printerCalled(name: string | null, printers: readonly PrinterVie
 /** The detail in this language, or the spooler's own text. For a file it is the path and an error code. */
 function detailText({ reason, detail }: PrintJobView): string {
   if (detail === null) return '';
-  if (typeof detail === 'object') return messages.said(detail);
-  return reason === 'not_written' ? detail : messages.print.toldBySystem(detail);
+  if (typeof detail === 'object') return messages.formatMessage(detail);
+  return reason === 'not_written' ? detail : messages.print.systemMessage(detail);
 }
 
 /** Why a job waits, has failed or is unknown, and what to do; null for nothing. */

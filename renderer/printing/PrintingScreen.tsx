@@ -33,7 +33,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
       {asks.length + underWay.length + left.length + elsewhere.length === 0 && <p className="open-none">{messages.print.none}</p>}
       {underWay.length > 0 && <Part title={messages.print.underWay}>{rows(underWay)}</Part>}
       {left.length > 0 && (
-        <Part title={messages.open.unprintedTitle}>
+        <Part title={messages.openSales.unprintedTitle}>
           {left.map(({ sale }) => (
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
@@ -92,7 +92,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
               </button>
               <p className="printer-hint">
                 {hint}
-                {detail !== null && state !== 'ready' && <span className="quiet"> {messages.print.toldBySystem(detail)}</span>}
+                {detail !== null && state !== 'ready' && <span className="quiet"> {messages.print.systemMessage(detail)}</span>}
               </p>
             </li>
           );

@@ -5,7 +5,7 @@ import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
 import { centsPerUnit } from '../../shared/domain/money';
 import { useSettings } from '../api/useSettings';
-import { language, messages } from '../messages';
+import { messages, useLanguage } from '../messages';
 import { money } from '../ui/format';
 import { type Bars, tickTexts, toBars } from './hours';
 
@@ -31,9 +31,9 @@ interface HoursChartProps {
 export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const place = useRef<HTMLDivElement>(null);
   const [{ theme }] = useSettings();
-  const words = language();
+  const language = useLanguage();
   const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts and colours are other ones with another language and theme
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language, and the colours on the theme
   useEffect(() => {
     const element = place.current;
     if (element === null) return undefined;
@@ -73,7 +73,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
       window.removeEventListener('afterprint', onScreen);
       chart.destroy();
     };
-  }, [bars, timeZone, currency, theme, words]);
+  }, [bars, timeZone, currency, theme, language]);
   return (
     <figure className="card chart" aria-hidden="true">
       <figcaption className="label">{messages.reports.charts[bars.unit]}</figcaption>

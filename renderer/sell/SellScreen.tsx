@@ -221,9 +221,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <ChargeDialog
           amount={totalPrice(charging.cart) - cashPart(charging.tender, totalPrice(charging.cart))}
           currency={currency}
-          warning={
-            obstacle !== null && charging.cart === cart ? messages.sell.obstacles[obstacle] : awayInCart(view, charging.cart, events)
-          }
+          warning={obstacle !== null && charging.cart === cart ? messages.sell.disabled[obstacle] : awayInCart(view, charging.cart, events)}
           onApproved={() => sellNow(charging)}
           onClose={() => setCharging(null)}
         />

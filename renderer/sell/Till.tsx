@@ -81,7 +81,7 @@ export function Till({
         )}
         <p className="why" id="sell-why">
           {warning !== null && <TriangleAlert aria-hidden="true" />}
-          {obstacle !== null && messages.sell.obstacles[obstacle]}
+          {obstacle !== null && messages.sell.disabled[obstacle]}
           {warning}
           {obstacle === null && warning === null && (change !== null || rounded) && (
             <span className="till-change">

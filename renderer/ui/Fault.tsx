@@ -1,6 +1,7 @@
 import { createContext, useContext, useState } from 'react';
+import type { Refusal } from '../../shared/api/responses';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
-import { messages, type RefusalOnScreen } from '../messages';
+import { messages } from '../messages';
 import { capitalize } from './format';
 
 /** An error on a screen. */
@@ -12,7 +13,7 @@ export interface Fault {
 }
 
 export function messageToFault(said: LocalizedMessage): Fault {
-  return { code: said.code, words: () => messages.said(said) };
+  return { code: said.code, words: () => messages.formatMessage(said) };
 }
 
 /** Why a request got no answer. */
@@ -20,8 +21,9 @@ export function errorToFault(error: unknown): Fault {
   return messageToFault(describeError(error));
 }
 
-export function refusalFault(refusal: RefusalOnScreen): Fault {
-  return { code: refusal.said?.code ?? null, words: () => messages.refusal(refusal) };
+/** A refusal without a code has only its English text. */
+export function refusalFault({ said, message }: Pick<Refusal, 'message' | 'said'>): Fault {
+  return said === undefined ? { code: null, words: () => message } : messageToFault(said);
 }
 
 /** An input error. */

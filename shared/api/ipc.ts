@@ -13,7 +13,7 @@ export interface Route<Argument = never, Result = unknown> {
   /** Who may call it. This may depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
   readonly schema: z.ZodType;
-  /** @throws Told with a message for the clerk */
+  /** @throws AppError with a message for the clerk */
   readonly handle: (argument: Argument) => Result;
 }
 

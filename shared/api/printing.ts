@@ -40,10 +40,6 @@ export type PrinterState = (typeof PRINTER_STATES)[number];
 export const PAPERS = ['ticket', 'a4'] as const;
 export type Paper = (typeof PAPERS)[number];
 
-/** Languages of tickets and screens. */
-export const PRINT_LANGUAGES = ['en', 'de'] as const;
-export type PrintLanguage = (typeof PRINT_LANGUAGES)[number];
-
 export interface PrinterView {
   /** Null for "PDF to a folder", which always exists. */
   readonly name: string | null;

@@ -1,7 +1,7 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
-import type { LocalizedMessage } from '../i18n/messages';
+import type { FoundingWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { Command } from '../log/values';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
@@ -11,25 +11,7 @@ import type { Approval, SessionView } from './session';
 /** Whether a kiosk can sell. starting: it has just started, and does not know yet whom it reaches. */
 export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
 
-/** What a kiosk waits for before the site is founded. */
-export type FoundingWait =
-  | { readonly kind: 'connecting' }
-  /** It has lost its data, and reaches no kiosk with data. */
-  | { readonly kind: 'no_sales' }
-  | { readonly kind: 'founding'; readonly awaited: readonly KioskId[] }
-  /** The founders have signed different lists. */
-  | { readonly kind: 'disagreement'; readonly said: LocalizedMessage };
-
-/** Why a kiosk can't sell. `notSellingText` makes a sentence of it. */
-export type NotSelling =
-  | FoundingWait
-  | { readonly kind: 'problem'; readonly said: LocalizedMessage }
-  /** It waits for the network, the clock or a port, and continues by itself. */
-  | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
-  | { readonly kind: 'removed'; readonly slot: Slot }
-  | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
-  | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
-  | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
+export type { FoundingWait, NotSelling };
 
 export interface KioskOnScreen {
   readonly id: KioskId;

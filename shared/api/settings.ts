@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import { nameIdSchema } from '../domain/site';
+import { LANGUAGES } from '../i18n/languages';
 
 const MAX_LOCK_MINUTES = 120;
 
 /** Settings of one kiosk's window. They are stored on this machine only. */
 export const settingsSchema = z.strictObject({
   /** Null for the system's language, or English if that has no texts. */
-  language: z.enum(['en', 'de']).nullable(),
+  language: z.enum(LANGUAGES).nullable(),
   /** `system` follows the desktop's theme and contrast. */
   theme: z.enum(['system', 'light', 'dark', 'contrast']),
   /** The screen is locked after this many minutes without input; 0 for never. */

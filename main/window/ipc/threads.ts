@@ -1,7 +1,8 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { IpcReply, Update, WindowMode } from '../../../shared/api/ipc';
-import type { PrintLanguage } from '../../../shared/api/printing';
+import type { Catalogue } from '../../../shared/i18n/catalogue';
+import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
 import type { KioskArguments } from '../../kiosk/arguments';
 import type { DocumentPrinter, Spooler } from '../../printing';
@@ -18,7 +19,7 @@ export interface StartOptions {
   readonly args: KioskArguments;
   readonly installed: Installation | null;
   readonly mode: WindowMode;
-  readonly systemLanguage: PrintLanguage;
+  readonly systemLanguage: Language;
 }
 
 /** The functions of the kiosk's thread (`worker.ts`). */
@@ -42,7 +43,7 @@ export interface MainThread extends Desktop, Omit<Spooler, 'follows'> {
   /** The kiosk is still starting, but these routes can be called. */
   onStartRoutes(routes: readonly string[]): void;
   onUpdate(route: string, update: Update): void;
-  onLanguage(language: PrintLanguage): void;
+  onMenuTexts(texts: Catalogue['menu']): void;
   onStopping(): void;
   onStopped(status: number): void;
   printToPdf: DocumentPrinter;

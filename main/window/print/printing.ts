@@ -1,4 +1,4 @@
-import type { PrintLanguage } from '../../../shared/api/printing';
+import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
 import { CupsSpooler, type DocumentPrinter, type PageDeps, PrintQueue, renderJob, type SavedQueue, type Spooler } from '../../printing';
 import { isBeingCancelled } from '../../requests/openSales';
@@ -16,7 +16,7 @@ export interface PrintingDeps {
   readonly savedQueue: SavedQueue;
   readonly pdf: DocumentPrinter;
   readonly system: SystemPrinting;
-  readonly language: () => PrintLanguage;
+  readonly language: () => Language;
   readonly log: (line: string) => void;
 }
 

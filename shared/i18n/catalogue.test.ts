@@ -1,14 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PRINT_TEXTS } from '../../main/printing/texts';
-import { CSV_TEXTS } from '../../main/reports/csvTexts';
-import type { NotSelling } from '../../shared/api/service';
-import { LOGGED_COMMANDS } from '../../shared/commands';
-import { PERMISSIONS } from '../../shared/constants';
-import { localized, type MessageCode, toEnglish } from '../../shared/i18n/messages';
-import { withSlashes } from '../../shared/testing/platform';
-import { catalogues, LANGUAGES, type Language } from '.';
+import type { NotSelling } from '../api/service';
+import { LOGGED_COMMANDS } from '../commands';
+import { PERMISSIONS } from '../constants';
+import { withSlashes } from '../testing/platform';
+import { CATALOGUES } from '.';
+import { LANGUAGES } from './languages';
+import { localized, type MessageCode, toEnglish } from './messages';
 
 type Leaf = string | ((...values: never[]) => string);
 
@@ -18,49 +17,43 @@ function leaves(node: unknown, at = ''): Map<string, Leaf> {
   return new Map(Object.entries(node as object).flatMap(([key, child]) => [...leaves(child, at === '' ? key : `${at}.${key}`)]));
 }
 
-/** The page's texts, and what main writes into spreadsheets and onto paper. */
-function textsOf(language: Language): Map<string, Leaf> {
-  return leaves({ ...catalogues[language], csv: CSV_TEXTS[language], paper: PRINT_TEXTS[language] });
-}
+const english = leaves(CATALOGUES.en);
 
-const english = textsOf('en');
-
-/** Texts that take more than numbers and words: their placeholders are tried with real values. */
+/** Texts whose parameters are not plain numbers or strings. They are tested with real values below. */
 const STRUCTURED = new Set([
-  'why',
-  'said',
-  'refusal',
-  'open.what',
+  'notSelling',
+  'formatMessage',
+  'openSales.what',
   'log.change',
-  'sentences.unknown_event',
-  'sentences.unknown_category',
-  'sentences.expired',
-  'sentences.sold_out_but_lent',
-  'sentences.not_enough_but_lent',
-  'sentences.unable',
-  'sentences.recover_asks',
-  'sentences.recovery_was_needless',
-  'sentences.states_differ',
-  'sentences.majority_away',
-  'sentences.kiosk_nowhere',
-  'sentences.still_joining',
-  'sentences.change_not_allowed',
-  'sentences.not_permitted',
-  'sentences.file_failed',
-  'sentences.start_again',
-  'sentences.codes_uncheckable',
-  'sentences.page_not_taken',
+  'errors.unknown_event',
+  'errors.unknown_category',
+  'errors.expired',
+  'errors.sold_out_but_lent',
+  'errors.not_enough_but_lent',
+  'errors.unable',
+  'errors.recover_asks',
+  'errors.recovery_was_needless',
+  'errors.states_differ',
+  'errors.majority_away',
+  'errors.kiosk_nowhere',
+  'errors.still_joining',
+  'errors.change_not_allowed',
+  'errors.not_permitted',
+  'errors.file_failed',
+  'errors.start_again',
+  'errors.codes_uncheckable',
+  'errors.page_not_taken',
 ]);
 
-/** Sentences with words of others in them: by convention their last value, `detail`. */
+/** Messages that quote an untranslated text. By convention it is their last value, `detail`. */
 const WITH_DETAIL = [
-  ...readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').matchAll(
+  ...readFileSync(path.resolve(import.meta.dirname, 'en/errors.ts'), 'utf8').matchAll(
     /^ {2}(\w+): \([^)]*\bdetail: (?:LocalizedMessage \| )?string\)/gm,
   ),
 ].map(([, code]) => code as MessageCode);
 
 describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s', (language) => {
-  const texts = textsOf(language);
+  const texts = leaves(CATALOGUES[language]);
 
   it('have the same keys as in English, and no empty texts', () => {
     expect([...texts.keys()].sort()).toEqual([...english.keys()].sort());
@@ -84,7 +77,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   it('are translated if they are the kiosk’s messages', () => {
     const markers = Array.from({ length: 5 }, (_, index) => 7001 + index);
     const same = [...texts].filter(([key, text]) => {
-      if (!key.startsWith('sentences.') || STRUCTURED.has(key) || typeof text !== 'function') return false;
+      if (!key.startsWith('errors.') || STRUCTURED.has(key) || typeof text !== 'function') return false;
       const show = (of: Leaf) => (of as (...values: unknown[]) => string)(...markers);
       return show(text) === show(english.get(key)!);
     });
@@ -92,7 +85,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   });
 
   it('translate every message of the kiosk with all its values', () => {
-    const { said: say } = catalogues[language];
+    const { formatMessage } = CATALOGUES[language];
     const why: NotSelling = { kind: 'no_majority', reached: 1, members: 3 };
     for (const [what, figures] of [
       [localized('unknown_event', 'opera', ['match', 'gala'], 3), ['opera', 'match, gala', '3']],
@@ -121,7 +114,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       ...PERMISSIONS.map((permission) => [localized('not_permitted', permission), []] as const),
       ...LOGGED_COMMANDS.map(({ notDone }) => [localized('expired', notDone), []] as const),
     ] as const) {
-      const text = say(what);
+      const text = formatMessage(what);
       expect(text).not.toBe(toEnglish(what));
       expect(text).not.toContain('undefined');
       for (const figure of figures) expect(text, what.code).toContain(figure);
@@ -131,28 +124,28 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   it('quote texts that can’t be translated', () => {
     const alien = 'the cover is open';
     for (const code of WITH_DETAIL) {
-      const { length } = catalogues.en.sentences[code];
-      const text = catalogues[language].said({ code, values: [...Array<string>(length - 1).fill('office'), alien] });
+      const { length } = CATALOGUES.en.errors[code];
+      const text = CATALOGUES[language].formatMessage({ code, values: [...Array<string>(length - 1).fill('office'), alien] });
       expect(text, code).toContain(`Meldung des Systems: „${alien}“`);
     }
     for (const reason of ['not_taken', 'aborted'] as const)
-      expect(catalogues[language].print.reasons[reason](catalogues[language].print.toldBySystem(alien))).toContain(`„${alien}“`);
+      expect(CATALOGUES[language].print.reasons[reason](CATALOGUES[language].print.systemMessage(alien))).toContain(`„${alien}“`);
   });
 
   it('name the kiosk and the code for the phone', () => {
-    expect(catalogues[language].fault(3, 'not_enough')).toContain('Kiosk 3');
-    for (const kiosk of [3, null]) expect(catalogues[language].fault(kiosk, 'not_enough')).toContain('Code not_enough');
+    expect(CATALOGUES[language].fault(3, 'not_enough')).toContain('Kiosk 3');
+    for (const kiosk of [3, null]) expect(CATALOGUES[language].fault(kiosk, 'not_enough')).toContain('Code not_enough');
   });
 
   it('are translated if they have words', () => {
     const same = [...texts].filter(([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text));
     // Names of languages, of the system, and words that are the same in both.
-    const allowed = /^(locale|language\.(en|de)|theme\.system|header\.|.*\.(kiosk|tickets?|status)$)/;
+    const allowed = /^(locale|theme\.system|header\.|.*\.(kiosk|tickets?|status)$)/;
     expect(same.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
   });
 });
 
-/** Words for users that stand in a component's own source. */
+/** Finds texts for users that are hard-coded in a component. */
 function wordsIn(source: string): readonly string[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '');
   const attributes = [...code.matchAll(/\b(?:aria-label|title|placeholder|alt|label|text)="([^"]*[A-Za-z]{2}[^"]*)"/g)];
@@ -164,22 +157,22 @@ function wordsIn(source: string): readonly string[] {
 }
 
 describe('refusals', () => {
-  /** Sentences that are a remedy from their first word, and what nobody foresaw. */
-  const WHOLE = new Set<string>(['tickets_hidden', 'sales_hidden', 'file_first', 'unexpected']);
+  /** Messages that are only an instruction, and the message for unexpected errors. */
+  const WHOLE = new Set<string>(['file_first', 'unexpected']);
   it.each(LANGUAGES)('say what to do, in %s, after the reason', (language) => {
-    const sentences = catalogues[language].sentences as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
-    const without = Object.entries(sentences).filter(([code, capitalize]) => {
-      if (WHOLE.has(code) || STRUCTURED.has(`sentences.${code}`)) return false;
-      return !/[;:] \S/.test(capitalize(...Array.from({ length: capitalize.length }, (_, index) => 7001 + index)));
+    const errors = CATALOGUES[language].errors as unknown as Readonly<Record<string, (...values: unknown[]) => string>>;
+    const without = Object.entries(errors).filter(([code, text]) => {
+      if (WHOLE.has(code) || STRUCTURED.has(`errors.${code}`)) return false;
+      return !/[;:] \S/.test(text(...Array.from({ length: text.length }, (_, index) => 7001 + index)));
     });
     expect(without.map(([code]) => code)).toEqual([]);
     for (const kind of ['add', 'remove', 'readmit', 'leader', 'address'])
-      expect(catalogues[language].said(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
+      expect(CATALOGUES[language].formatMessage(localized('change_not_allowed', kind as 'add', 4))).toMatch(/; \S|\(\S/);
   });
 });
 
 describe('components', () => {
-  const folder = path.resolve(import.meta.dirname, '..');
+  const folder = path.resolve(import.meta.dirname, '../../renderer');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map(withSlashes)
     .filter((name) => name.endsWith('.tsx'));
@@ -193,7 +186,7 @@ describe('components', () => {
 
   it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
     const source = readFileSync(path.join(folder, name), 'utf8');
-    if (!name.endsWith('/Fault.tsx')) expect(source).not.toMatch(/messages\.(refusal|fault)\(/);
+    if (!name.endsWith('/Fault.tsx')) expect(source).not.toMatch(/messages\.fault\(/);
     // A page's own notice has its code beside it.
     if (!name.endsWith('/Notice.tsx') && /role=(?:"alert"|\{[^}]*'alert')/.test(source)) expect(source).toMatch(/<Fault(Text|Code) /);
   });
@@ -228,7 +221,7 @@ describe('main', () => {
       .map((name) => path.join(folder, name)),
   );
 
-  /** Sentences that are made where they are used, for the English alone. */
+  /** Finds hard-coded English messages. */
   function sentencesIn(source: string): readonly string[] {
     const code = source
       .replace(/\/\*[\s\S]*?\*\//g, '')
@@ -246,14 +239,11 @@ describe('main', () => {
   it('uses every message', () => {
     const sources = ['main', 'renderer', 'shared'].flatMap((folder) =>
       readdirSync(path.resolve(import.meta.dirname, '../..', folder), { recursive: true, encoding: 'utf8' })
-        .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|said\.de\.ts$|i18n.messages\.ts$/.test(name))
+        .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|i18n.\w+.errors\.ts$/.test(name))
         .map((name) => readFileSync(path.resolve(import.meta.dirname, '../..', folder, name), 'utf8')),
     );
-    const all = [
-      ...sources,
-      readFileSync(path.resolve(import.meta.dirname, '../../shared/i18n/messages.ts'), 'utf8').split('export type MessageTexts')[1],
-    ].join('\n');
-    expect(Object.keys(catalogues.en.sentences).filter((code) => !all.includes(`'${code}'`))).toEqual([]);
+    const all = sources.join('\n');
+    expect(Object.keys(CATALOGUES.en.errors).filter((code) => !all.includes(`'${code}'`))).toEqual([]);
   });
 
   it('only quotes other texts in these messages', () => {
@@ -269,14 +259,14 @@ describe('main', () => {
       'requests/router.ts: misunderstood',
       'requests/router.ts: misunderstood',
       'site/provisioning.ts: file_unusable',
-      // What the start says to the operator, and what only ends a start, is put into words where it is found.
+      // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'storage/errors.ts: unexpected',
       'window/setup/firstStart.ts: page_not_taken',
     ]);
   });
 
   it('only stops a running kiosk with messages from the list', () => {
-    // The other files of the folder that make sentences are read before a kiosk serves: its start is refused, or goes on without what is damaged.
+    // The files listed here only throw such errors at start-up: the kiosk then refuses to start, or skips the damaged data.
     const storage = path.resolve(import.meta.dirname, '../../main/storage');
     const found = readdirSync(storage).filter(
       (name) =>

@@ -1,6 +1,8 @@
-import type { NotSelling } from '../../shared/api/service';
-import { plainMoney } from '../../shared/domain/money';
-import type { FileWork, MessageCode, MessageTexts, NotDone } from '../../shared/i18n/messages';
+// The messages that a kiosk sends to people: refusals, errors and warnings.
+
+import { plainMoney } from '../../domain/money';
+import type { Catalogue } from '../catalogue';
+import type { FileWork, LocalizedMessage, NotDone, NotSelling } from '../messages';
 
 function holders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
@@ -8,7 +10,7 @@ function holders(kiosks: readonly number[], n: number): string {
     : `die Kioske ${kiosks.join(', ')} haben noch ${n} und sind getrennt`;
 }
 
-const UNDONE: Readonly<Record<NotDone, string>> = {
+const NOT_DONE: Readonly<Record<NotDone, string>> = {
   sold: 'nichts wurde verkauft',
   cancelled: 'nichts wurde abgebrochen',
   known_cancelled: 'es ist unklar, ob etwas abgebrochen wurde',
@@ -39,7 +41,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 const STEPS = { contacting: 'wird gesucht', catching_up: 'holt auf', voting: 'wird abgestimmt' } as const;
 
-const DOING: Readonly<Record<Parameters<MessageTexts['not_permitted']>[0], string>> = {
+const DOING: Readonly<Record<Parameters<Catalogue['errors']['not_permitted']>[0], string>> = {
   sell: 'zum Verkaufen',
   void: 'zum Erstatten',
   reprint: 'zum Nachdrucken',
@@ -55,21 +57,20 @@ function amount(cents: number, currency: string): string {
 }
 
 /** Quotes a text that has no translation. */
-export function toldBySystem(words: string): string {
-  return `Meldung des Systems: „${words}“`;
+export function systemMessage(text: string): string {
+  return `Meldung des Systems: „${text}“`;
 }
 
 function listed(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} und ${more} weitere`;
 }
 
-/** Why kiosk `kiosk` is not selling. It starts with a small letter. */
-export function whyDe(cause: NotSelling, kiosk: number): string {
+export function notSelling(cause: NotSelling, kiosk: number): string {
   switch (cause.kind) {
     case 'problem':
     case 'hindrance':
     case 'disagreement':
-      return saidDe(cause.said);
+      return formatMessage(cause.said);
     case 'connecting':
       return 'wartet, bis sich ein Kiosk des Standorts meldet';
     case 'no_sales':
@@ -87,8 +88,7 @@ export function whyDe(cause: NotSelling, kiosk: number): string {
   }
 }
 
-/** All messages of the kiosk in German. */
-export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<MessageTexts[C]>) => string } = {
+export const errors: Catalogue['errors'] = {
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
   sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
   not_enough_but_lent: (name, left, kiosks, n) => `nur noch ${left} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
@@ -102,7 +102,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   sale_unreported: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
   only_selling: (notDone) =>
-    `${UNDONE[notDone]}: dieser Kiosk ist getrennt und verkauft nur aus seinem Vorrat; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
+    `${NOT_DONE[notDone]}: dieser Kiosk ist getrennt und verkauft nur aus seinem Vorrat; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
   not_reported_by: (kiosk) =>
     `Kiosk ${kiosk} ist verbunden, hat diesen Verkauf aber nicht gemeldet; scannen Sie in einigen Sekunden erneut und rufen Sie die Leitung, falls es dabei bleibt`,
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
@@ -150,7 +150,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren',
-  expired: (undone) => `die Anfrage ist abgelaufen; ${UNDONE[undone]}, bitte neu beginnen`,
+  expired: (undone) => `die Anfrage ist abgelaufen; ${NOT_DONE[undone]}, bitte neu beginnen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
   hold_past: () => 'dieser Zeitpunkt liegt in der Vergangenheit; einen späteren wählen',
   hold_after_sales: (name) => `der Verkauf für ${name} endet schon vorher; einen früheren Zeitpunkt wählen`,
@@ -221,7 +221,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
     `bis Nummer ${highest} sind Tickets für ${event} verkauft oder reserviert; die Gesamtzahl muss mindestens ${highest} betragen`,
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
 
-  unable: (undone, why, kiosk) => `${UNDONE[undone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : whyDe(why, kiosk)}`,
+  unable: (undone, why, kiosk) => `${NOT_DONE[undone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,
   majority_away: (kiosks, site) =>
     `nichts wurde geändert: ohne einige der Kioske ${kiosks.join(', ')} gibt es keine Mehrheit; sie starten oder, wenn sie für immer verloren sind, in der Konsole: recover ${site}`,
   unknown_yet: (id) =>
@@ -237,7 +237,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort: hier gilt es nicht',
   code_forged: () => 'diesen Code hat dieser Standort nicht signiert: das Ticket ist gefälscht oder verändert',
-  codes_uncheckable: (why) => `an diesem Kiosk lassen sich Codes nicht prüfen: ${saidDe(why)}`,
+  codes_uncheckable: (why) => `an diesem Kiosk lassen sich Codes nicht prüfen: ${formatMessage(why)}`,
   ticket_key_missing: (file) =>
     `der Signaturschlüssel ${file} fehlt: das Verzeichnis dieses Kiosks oder eine neue Einrichtungsdatei beim Betreiber anfordern`,
   ticket_key_unreadable: (file, code) =>
@@ -305,10 +305,10 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   export_unwritable: (folder, code) =>
     `nichts wurde gespeichert: ${folder} lässt sich nicht schreiben (${code}); dort Speicherplatz freigeben`,
   export_crowded: (names, folder) => `nichts wurde gespeichert: in ${folder} gibt es ${names} Dateien dieses Namens; einige davon löschen`,
-  misunderstood: (detail) => `ungültige Anfrage; ${toldBySystem(detail)}`,
+  misunderstood: (detail) => `ungültige Anfrage; ${systemMessage(detail)}`,
   foreign_page: () => 'nur die eigene Seite des Kiosks darf Anfragen senden; bitte neu laden',
   file_not_opened: (file) => `${file} lässt sich nicht öffnen; bitte im Dateimanager öffnen`,
-  unexpected: (detail) => `unerwarteter Fehler; ${toldBySystem(detail)}`,
+  unexpected: (detail) => `unerwarteter Fehler; ${systemMessage(detail)}`,
 
   print_under_way: (sale) => `Tickets des Verkaufs ${sale} werden bereits gedruckt; bitte warten`,
   receipt_under_way: (sale) => `der Beleg des Verkaufs ${sale} wird bereits gedruckt; bitte warten`,
@@ -319,7 +319,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   print_undecided: () => 'es ist unklar, ob diese Tickets gedruckt wurden: zuerst „Kopie drucken“ oder „Schon gedruckt“ wählen',
   queue_unwritable: (folder, code) =>
     `die Druckwarteschlange in ${folder} lässt sich nicht schreiben (${code}); Speicherplatz freigeben und erneut drucken`,
-  spooler_silent: (detail) => `der Druckdienst antwortet nicht; ${toldBySystem(detail)}`,
+  spooler_silent: (detail) => `der Druckdienst antwortet nicht; ${systemMessage(detail)}`,
   pdf_failed: () => 'das PDF ließ sich nicht erstellen; erneut versuchen',
   print_page_crashed: () => 'der Prozess, der die Seiten vorbereitet, ist abgestürzt; erneut drucken',
   page_not_ready: (name) => `die Seite ${name} ließ sich nicht vorbereiten; erneut drucken`,
@@ -340,7 +340,7 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
     `Kiosk ${peer} kennt eine Stimme dieses Kiosks für Runde ${heardRound} und Eintrag ${heardSlot}, gespeichert waren aber nur Runde ${hadRound} und Eintrag ${hadSlot}: die Festplatte hat Daten verloren, dieser Kiosk darf nicht mitstimmen`,
   start_again: (why, kiosk) =>
-    `${saidDe(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
+    `${formatMessage(why)}; neu starten: er legt seine Daten beiseite, kommt neu dazu und stimmt wieder mit, sobald Kiosk ${kiosk} wieder zugelassen ist`,
 
   older_generation: (kiosk, generation, own) =>
     `nach einer Wiederherstellung geht es an Kiosk ${kiosk} mit Generation ${generation} des Standorts weiter, darum verkauft der ausgeschlossene Kiosk ${own} nichts: ihn mit --rejoin starten und an Kiosk ${kiosk} wieder aufnehmen; war die Wiederherstellung ein Versehen, Kiosk ${kiosk} beenden, dann verkauft dieser hier von selbst`,
@@ -387,16 +387,16 @@ export const GERMAN: { readonly [C in MessageCode]: (...values: Parameters<Messa
   file_of_other_version: () => 'diese Einrichtungsdatei ist von einer anderen Version des Programms: beim Betreiber eine neue anfordern',
   file_contradicts_itself: () => 'diese Einrichtungsdatei ist fehlerhaft: beim Betreiber eine neue anfordern',
   file_unusable: (detail) =>
-    `diese Einrichtungsdatei lässt sich hier nicht verwenden: die Uhr dieses Geräts prüfen, sonst beim Betreiber eine neue Datei anfordern; ${toldBySystem(detail)}`,
+    `diese Einrichtungsdatei lässt sich hier nicht verwenden: die Uhr dieses Geräts prüfen, sonst beim Betreiber eine neue Datei anfordern; ${systemMessage(detail)}`,
   site_in_the_way: (site, folder, uid) =>
     `in ${folder} liegt ein anderer Standort namens ${site} (uid ${uid}): diesen Ordner zuerst verschieben`,
   packed_for_other_site: (site, own) =>
     `diese Datei ist für den Standort ${site}, und dieses Programm wurde für ${own} erstellt: die Datei dieses Kiosks holen`,
   file_first: () => 'bitte zuerst die Einrichtungsdatei öffnen',
   page_not_taken: (printer, detail) =>
-    `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? toldBySystem(detail) : saidDe(detail)}`}`,
+    `der Drucker ${printer} hat die Seite nicht angenommen${detail === '' ? '' : `: ${typeof detail === 'string' ? systemMessage(detail) : formatMessage(detail)}`}`,
 };
 
-export function saidDe({ code, values }: { readonly code: MessageCode; readonly values: readonly unknown[] }): string {
-  return (GERMAN[code] as (...values: readonly unknown[]) => string)(...values);
+export function formatMessage({ code, values }: LocalizedMessage): string {
+  return (errors[code] as (...values: readonly unknown[]) => string)(...values);
 }

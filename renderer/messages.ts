@@ -1,0 +1,26 @@
+import { useSyncExternalStore } from 'react';
+import { CATALOGUES } from '../shared/i18n';
+import type { Catalogue } from '../shared/i18n/catalogue';
+import type { Language } from '../shared/i18n/languages';
+
+/** The texts of the current language. Read them while rendering and don't keep them, because the language can change. */
+export let messages: Catalogue = CATALOGUES.en;
+
+let current: Language = 'en';
+const listeners = new Set<() => void>();
+
+export function setLanguage(language: Language): void {
+  current = language;
+  messages = CATALOGUES[language];
+  for (const listener of listeners) listener();
+}
+
+/** Returns the current language, and renders the component again when it changes. */
+export function useLanguage(): Language {
+  return useSyncExternalStore(subscribe, () => current);
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}

@@ -1,0 +1,96 @@
+// Texts for signing in, approvals, and managing clerks.
+
+import type { Catalogue } from '../catalogue';
+
+export const signIn: Catalogue['signIn'] = {
+  title: 'Wer verkauft?',
+  hint: (kiosk) => `Namen wählen, um ${kiosk} zu öffnen.`,
+  locked: 'Gesperrt',
+  lockedHint: (name) => `Der Warenkorb von ${name} bleibt erhalten.`,
+  demo: (pin) => `Die Demo-PIN lautet ${pin}.`,
+  choose: 'Zuerst einen Namen wählen.',
+  pin: (name) => `PIN für ${name}`,
+  busy: 'Einen Moment …',
+  unlock: 'Entsperren',
+  enter: 'Anmelden',
+  failures: {
+    wrong_pin: 'falsche PIN; erneut versuchen',
+    unknown_clerk: 'dieser Mitarbeiter kann sich nicht mehr anmelden; bitte die Leitung fragen',
+    wait: 'zu viele Fehlversuche; einen Moment warten',
+    faulty: 'dieser Kiosk kann gerade keine PIN prüfen; neu starten',
+  },
+  wait: (seconds) => `Zu viele Fehlversuche. Nächster Versuch in ${seconds} s.`,
+};
+
+export const clerkMenu: Catalogue['clerkMenu'] = {
+  open: (name) => `${name}: Schicht, Sperren und Abmelden`,
+  title: 'An diesem Kiosk',
+  operator: 'Keine Mitarbeiter',
+  noShift: 'Keine Schicht offen',
+  shift: (n) => `Schicht ${n} offen`,
+  lock: 'Bildschirm sperren',
+  lockHint: 'Der Warenkorb bleibt erhalten. Entsperren mit PIN.',
+  signOut: 'Abmelden',
+  signOutHint: 'Die Schicht bleibt offen, bis die Kasse gezählt ist.',
+  toShift: 'Schicht und Kasse',
+  looks: 'Sprache und Darstellung',
+  close: 'Schließen',
+};
+
+export const approval: Catalogue['approval'] = {
+  title: 'Genehmigung nötig',
+  text: 'Dafür muss ein berechtigter Mitarbeiter seine PIN eingeben. Sie bleiben angemeldet.',
+  who: 'Genehmigt von',
+  pin: 'PIN',
+  nobody: 'An diesem Standort hat niemand die Berechtigung dafür.',
+  cancel: 'Abbrechen',
+  allow: 'Genehmigen',
+};
+
+export const leave: Catalogue['leave'] = {
+  open: 'Beenden',
+  title: 'Diesen Kiosk beenden?',
+  text: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Offene Warenkörbe gehen verloren. Nötig ist die PIN eines Mitarbeiters, der Kioske verwalten darf.',
+  noClerks: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Da noch keine Mitarbeiter angelegt sind, ist keine PIN nötig.',
+  stay: 'Abbrechen',
+  busy: 'Kiosk wird beendet …',
+  failed: (why: string) => `Dieser Kiosk ließ sich nicht beenden: ${why}`,
+};
+
+export const setUp: Catalogue['setUp'] = {
+  title: 'Zugang für die Leitung anlegen',
+  text: 'Danach meldet sich jeder mit einer PIN an, und jeder Verkauf ist einem Mitarbeiter zugeordnet. Die Leitung kann Mitarbeiter, Veranstaltungen und Kioske anlegen.',
+  strip: 'Noch keine Mitarbeiter: Jeder hat Vollzugriff.',
+  open: 'Leitung anlegen',
+  name: 'Name',
+  pin: 'PIN, 4 bis 12 Ziffern',
+  again: 'PIN wiederholen',
+  differ: 'Die PINs stimmen nicht überein.',
+  later: 'Später',
+  create: 'Anlegen',
+};
+
+export const clerks: Catalogue['clerks'] = {
+  title: 'Mitarbeiter',
+  add: 'Neuer Mitarbeiter',
+  saved: (name) => `${name} wurde gespeichert.`,
+  none: 'Keine Mitarbeiter',
+  inactive: 'Anmeldung gesperrt',
+  change: 'Ändern',
+  changeThis: (name) => `${name} ändern`,
+  manager: 'Leitung: alle Berechtigungen',
+  nothing: 'Keine Berechtigungen',
+  may: 'Berechtigungen',
+  permissions: {
+    sell: 'Verkaufen',
+    void: 'Erstatten',
+    reprint: 'Nachdrucken',
+    admit: 'Einlass',
+    reports: 'Berichte ansehen',
+    events: 'Veranstaltungen verwalten',
+    kiosks: 'Kioske verwalten',
+    clerks: 'Mitarbeiter verwalten',
+  },
+  newPin: 'Neue PIN (leer: unverändert)',
+  active: 'Anmeldung erlaubt',
+};

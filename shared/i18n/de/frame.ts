@@ -1,0 +1,181 @@
+// Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
+
+import { formatAge } from '../age';
+import type { Catalogue } from '../catalogue';
+
+export const nav: Catalogue['nav'] = {
+  sell: 'Kasse',
+  holds: 'Reserviert',
+  sales: 'Verkäufe',
+  printing: 'Drucken',
+  gate: 'Einlass',
+  shift: 'Schicht',
+  reports: 'Berichte',
+  events: 'Programm',
+  clerks: 'Mitarbeiter',
+  kiosks: 'Kioske',
+  log: 'Protokoll',
+  console: 'Konsole',
+  label: 'Seiten',
+};
+
+export const header: Catalogue['header'] = { kiosk: (id) => `Kiosk ${id}` };
+
+export const majority: Catalogue['majority'] = {
+  starting: 'Wartet auf Mehrheit',
+  connecting: 'verbindet sich mit den anderen Kiosken',
+  selling: 'Verkauf läuft',
+  waiting: 'Wartet auf Mehrheit',
+  cut_off: 'Getrennt',
+  removed: 'Entfernt',
+  notMember: 'nicht mehr Teil des Standorts',
+  faulty: 'Gestoppt',
+  startAgain: 'diesen Kiosk neu starten',
+  reached: (n, m) => `${n} von ${m} ${m === 1 ? 'Kiosk' : 'Kiosken'}`,
+  leader: (id) => `Hauptkiosk ${id}`,
+  noLeader: 'kein Hauptkiosk',
+};
+
+export const state: Catalogue['state'] = {
+  loading: 'Startet …',
+  loadingList: 'Einen Moment …',
+  cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
+  close: 'Schließen',
+  problem: 'Dieser Kiosk wurde gestoppt',
+  founding: 'Der Standort ist noch nicht eröffnet',
+  learner: 'Dieser Kiosk ist noch kein Mitglied',
+  removed: 'Dieser Kiosk wurde vom Standort entfernt',
+  estranged: 'Dieser Kiosk hat seine Daten verloren',
+  estrangedText: 'Er kann verkaufen, ist aber erst nach erneuter Zulassung stimmberechtigt.',
+  lost: (id) => `Kiosk ${id} hat seine Daten verloren`,
+  certificate: {
+    soon: (day) => `Das Zertifikat dieses Kiosks läuft am ${day} ab`,
+    expired: (day) => `Das Zertifikat dieses Kiosks ist am ${day} abgelaufen`,
+  },
+  certificateText: 'Danach verbindet sich kein anderer Kiosk mehr mit ihm. Bitte vom Betreiber erneuern lassen.',
+  warning: 'Bitte den Betreiber informieren',
+  lostText: 'Er läuft wieder, aber ohne seine Daten, und ist erst nach erneuter Zulassung stimmberechtigt.',
+  lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,
+  noScreens: 'Sie haben noch keine Berechtigungen. Bitte die Leitung fragen.',
+  noBridge: 'Diese Seite funktioniert nur im Kioskfenster. Bitte Quorum Kiosk starten.',
+  crashed: 'Diese Anzeige ist abgestürzt. Der Kiosk selbst läuft weiter, und kein Verkauf ist verloren.',
+  reload: 'Anzeige neu laden',
+};
+
+export const actions: Catalogue['actions'] = {
+  title: 'Verzögerte Vorgänge',
+  checking: 'Wird geprüft …',
+  checkingText: 'Noch ist unklar, ob das gebucht ist. Nicht wiederholen und noch nichts herausgeben. Das Ergebnis erscheint von selbst.',
+  askElsewhere: 'Dieser Kiosk kann gerade nicht klären, ob das gebucht ist. Vor dem Wiederholen an einem anderen Kiosk nachsehen.',
+  hint: 'Was schon erledigt ist, nur mit OK bestätigen.',
+  detach: 'Weiterarbeiten',
+  doneText: 'Das ist gebucht. Nicht wiederholen.',
+  states: {
+    checking: 'Wird geprüft',
+    cancelling: 'Wird abgebrochen',
+    done: 'Erledigt',
+    refused: 'Nicht ausgeführt',
+    unknown: 'Unbekannt',
+  },
+};
+
+export const openSales: Catalogue['openSales'] = {
+  title: 'Meldungen',
+  checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
+  answered: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
+  unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${n} Verkäufe sind nicht gedruckt`),
+  elsewhere: (n) =>
+    n === 1 ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt' : `${n} Verkäufe getrennter Kioske sind nicht gedruckt`,
+  elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
+  look: 'Ansehen',
+  close: 'Schließen',
+  none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
+  unprintedTitle: 'Verkauft und noch nicht gedruckt',
+  cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
+  voidedText: (id) => `Als Verkauf ${id} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
+  unfinished: 'Der Druck wurde nicht abgeschlossen. Beim Nachdruck werden diese Tickets als Kopien gekennzeichnet.',
+  cancelSale: 'Verkauf abbrechen',
+  print: 'Drucken',
+  seen: 'OK',
+  sale: (id, numbers, n) => `Verkauf ${id} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+  printSale: (id) => `Verkauf ${id} drucken`,
+  what: (lines) => lines.join(' + '),
+  line: (n, event, category) => `${n} × ${event}, ${category}`,
+};
+
+export const fault: Catalogue['fault'] = (kiosk, code) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · Code ${code}`);
+
+export const exports: Catalogue['exports'] = {
+  pdf: 'PDF',
+  open: 'Öffnen',
+  csv: 'CSV',
+  saved: (file) => `Gespeichert als ${file}`,
+  savedRows: (file, rows) => `${rows} Zeilen gespeichert als ${file}`,
+};
+
+export const settings: Catalogue['settings'] = {
+  title: 'Sprache und Darstellung',
+  open: 'Sprache und Darstellung',
+  close: 'Fertig',
+  lock: 'Bildschirm bei Inaktivität sperren',
+  minutes: (n) => (n === 0 ? 'Nie' : `${n} min`),
+  sound: 'Töne nach Verkauf und Scan',
+  sounds: { on: 'An', off: 'Aus' },
+};
+
+export const theme: Catalogue['theme'] = {
+  label: 'Darstellung',
+  system: 'System',
+  light: 'Hell',
+  dark: 'Dunkel',
+  contrast: 'Hoher Kontrast',
+};
+
+export const language: Catalogue['language'] = { label: 'Sprache', name: 'Deutsch' };
+
+export const keyboard: Catalogue['keyboard'] = {
+  title: 'Bildschirmtastatur',
+  letters: 'qwertzuiopü asdfghjklöä yxcvbnmß-.',
+  shift: 'Umschalttaste',
+  units: { month: 'Monat', day: 'Tag', hour: 'Stunde', minute: 'Minuten' },
+  later: 'später',
+  earlier: 'früher',
+  space: 'Leertaste',
+  enter: 'Eingabe',
+  hide: 'Tastatur ausblenden',
+};
+
+export const keypad: Catalogue['keypad'] = { erase: 'Löschen', hundred: '00' };
+
+export const demo: Catalogue['demo'] = {
+  title: 'Zum Ausprobieren',
+  sell: { name: 'Kaufen', hint: 'und drucken' },
+  log: { name: 'Anzeigen', hint: 'Stand, Protokoll' },
+  kiosks: { name: 'Erweitern', hint: 'um einen Kiosk' },
+  crash: { name: 'Absturz', hint: 'simulieren' },
+  how: {
+    sell: 'Oben die Anzahl wählen, dann auf „Verkaufen“ tippen.',
+    log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',
+    kiosks: 'Oben einen Kiosk aufnehmen, der noch kein Mitglied ist.',
+  },
+  crashTitle: (id) => `Kiosk ${id} abstürzen lassen?`,
+  crashText:
+    'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
+  restart: 'Neustart',
+  kiosk: (id) => `Kiosk ${id}`,
+  allRunning: 'nach Absturz',
+};
+
+export const menu: Catalogue['menu'] = {
+  stop: 'Diesen Kiosk beenden',
+  edit: 'Bearbeiten',
+  cut: 'Ausschneiden',
+  copy: 'Kopieren',
+  paste: 'Einfügen',
+  selectAll: 'Alles auswählen',
+  view: 'Ansicht',
+  system: 'Systemeinstellung',
+  light: 'Hell',
+  dark: 'Dunkel',
+  fullScreen: 'Vollbild',
+};

@@ -1,0 +1,13 @@
+export * from './clerks';
+export { errors, formatMessage, notSelling } from './errors';
+export * from './events';
+export * from './frame';
+export * from './kiosks';
+export * from './log';
+export * from './printing';
+export * from './reports';
+export * from './sales';
+export * from './sell';
+
+/** The locale in which money, dates and numbers are formatted. */
+export const locale = 'de-DE';

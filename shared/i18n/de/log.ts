@@ -1,0 +1,163 @@
+// Texts for the Log screen and the Console.
+
+import { formatAge } from '../age';
+import type { Catalogue } from '../catalogue';
+import { ticketCount } from './plurals';
+
+/** Describes a membership change that the log gives as a command line, for example `add 4`. */
+function describeChange(change: string): string {
+  const [kind, kiosk = '', where = ''] = change.split(' ');
+  switch (kind) {
+    case 'add':
+      return `Kiosk ${kiosk} aufnehmen`;
+    case 'remove':
+      return `Kiosk ${kiosk} entfernen`;
+    case 'readmit':
+      return `Kiosk ${kiosk} wieder zulassen`;
+    case 'leader':
+      return `Kiosk ${kiosk} als Hauptkiosk festlegen`;
+    case 'address':
+      return `Kiosk ${kiosk} erhält die Adresse ${where}`;
+    default:
+      return `Änderung ${change}`;
+  }
+}
+
+export const log: Catalogue['log'] = {
+  title: 'Protokoll',
+  state: 'Status des Standorts',
+  newest: 'Neueste',
+  oldest: 'Älteste',
+  jump: 'Gehe zu Nr.',
+  go: 'Los',
+  filter: 'Veranstaltung',
+  allEvents: 'Alle Veranstaltungen',
+  noSlot: (slot, first, last) => `Eintrag ${slot} gibt es nicht. Das Protokoll reicht von ${first} bis ${last}.`,
+  empty: 'Noch nichts im Protokoll',
+  emptyFilter: 'Für diese Veranstaltung steht nichts im Protokoll',
+  searching: (slot) => `Suche läuft … bei Eintrag ${slot}`,
+  members: (ids) => `Mitglieder ${ids || 'keine'}`,
+  leader: (id) => (id === null ? 'Kein Hauptkiosk' : `Hauptkiosk ${id}`),
+  applied: (slot) => `Bis Nr. ${slot}`,
+  columns: { slot: 'Eintrag', ballot: 'Runde', kiosk: 'Kiosk', what: 'Vorgang' },
+  kiosk: (id) => `Kiosk ${id}`,
+  print: (sale) => `Verkauf ${sale} drucken`,
+  details: (slot, n) => `Alle ${n} Befehle in Eintrag ${slot}`,
+  detailsShort: (n) => `Alle ${n}`,
+  detailsTitle: (slot) => `Eintrag ${slot}`,
+  close: 'Schließen',
+  founding: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
+  noOp: 'Leerer Eintrag',
+  time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
+  configuration: (change, members, from) => `${change}: Mitglieder ${members}, in Kraft ab Eintrag ${from}`,
+  noOps: (n, from, to) => `${n} leere Einträge, Nr. ${from} bis ${to}`,
+  recovery: (generation, members) =>
+    `Wiederherstellung: Generation ${generation} des Standorts beginnt mit Kiosk ${members} allein; was andere ohne ihn verkauft haben, zählt nicht`,
+  version: (version) => `Alle Kioske unterstützen Befehle der Version ${version}`,
+  change: describeChange,
+  confirmed: 'Bestätigt',
+  unconfirmed: (seconds) => `Nicht bestätigt, ${formatAge(seconds)} alt`,
+  refused: (reason) => `abgelehnt: ${reason}`,
+  notDone: 'nicht ausgeführt',
+  reasons: {
+    sold_out: 'ausverkauft',
+    lent: 'wartet auf die Rückgabe von Vorräten',
+    not_enough: 'nicht genug übrig',
+    closed: 'Veranstaltung geschlossen',
+    cancelled: 'abgebrochen',
+    withdrawn: 'zurückgenommen',
+    printed: 'schon gedruckt',
+    unknown_sale: 'unbekannter Verkauf',
+    unknown_hold: 'nicht mehr reserviert',
+    already_void: 'schon erstattet',
+    expired: 'abgelaufen',
+    id_reused: 'Kennung bereits vergeben',
+    unknown_event: 'unbekannte Veranstaltung',
+    unknown_category: 'unbekannte Kategorie',
+    change_pending: 'eine andere Änderung lief noch',
+    unknown_kiosk: 'unbekannter Kiosk',
+    not_allowed: 'nicht erlaubt',
+    not_paid: 'nicht bezahlt',
+    price_changed: 'Betrag geändert',
+    no_shift: 'keine offene Schicht',
+    already_used: 'bereits entwertet',
+    wrong_event: 'falsche Veranstaltung',
+    not_inside: 'nicht eingelassen',
+    too_late: 'zu spät',
+    bad_code: 'gefälscht',
+    unknown_clerk: 'unbekannter Mitarbeiter',
+  },
+  duplicate: 'Wiederholung einer früheren Anfrage',
+  more: (n) => `und ${n} weitere`,
+  loading: '…',
+  failed: 'Das Protokoll konnte nicht gelesen werden',
+  retry: 'Wiederholen',
+};
+
+export const commands: Catalogue['commands'] = {
+  done: 'erledigt',
+  sale: (sale) => `Verkauf ${sale}`,
+  tickets: ticketCount,
+  numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+  buy: (order) => `Kauf ${order}`,
+  cancel: (request) => `${request} abbrechen`,
+  neverSold: 'nie verkauft',
+  undone: (sale) => `Verkauf ${sale} storniert`,
+  freed: (numbers) => `${numbers} wieder frei`,
+  refund: (sale) => `Verkauf ${sale} erstatten`,
+  refundPart: (n, sale) => `${ticketCount(n)} von Verkauf ${sale} erstatten`,
+  refunded: (numbers) => `${numbers} erstattet`,
+  correctPayment: (sale) => `Zahlung von Verkauf ${sale} korrigieren`,
+  printReceipt: (sale) => `Beleg von Verkauf ${sale} drucken`,
+  printTickets: (n, sale) => `${ticketCount(n)} von Verkauf ${sale} drucken`,
+  original: 'Original',
+  originals: 'Originale',
+  copies: 'Kopien',
+  originalsAndCopies: (originals, copies) => `${originals} Originale, ${copies} Kopien`,
+  printed: (what, sale) => `${what} von Verkauf ${sale} gedruckt`,
+  notPrinted: (what, sale) => `${what} von Verkauf ${sale} nicht gedruckt`,
+  scanKinds: { in: 'Einlass', out: 'Auslass', undo: 'Scan zurückgenommen' },
+  scan: (kind, number, event, sale) => `${kind}: Ticket ${number} für ${event}, Verkauf ${sale}`,
+  hold: (what, name, until) => `${what} für ${name} reservieren bis ${until}`,
+  held: (hold) => `Reservierung ${hold}`,
+  release: (hold) => `Reservierung ${hold} freigeben`,
+  lend: 'Vorrat anlegen',
+  lent: (reserve, numbers) => `Vorrat ${reserve}: ${numbers}`,
+  nothingLent: 'nichts zugeteilt',
+  settle: (reserve) => `Vorrat ${reserve} abrechnen`,
+  import: 'Import aus einem Vorratsbuch',
+  saleReported: (sale) => `Verkauf ${sale} gemeldet`,
+  salesReported: (n) => `${n === 0 ? 'keine' : n} Verkäufe gemeldet`,
+  writeOff: (reserve) => `Vorrat ${reserve} abschreiben`,
+  writeOffStolen: (reserve) => `Vorrat ${reserve} als gestohlen abschreiben`,
+  heldBack: (numbers) => `${numbers} gesperrt`,
+  eventOpened: (event) => `Veranstaltung ${event} geöffnet`,
+  eventClosed: (event) => `Veranstaltung ${event} geschlossen`,
+  eventCancelled: (event) => `Veranstaltung ${event} abgesagt`,
+  eventCreated: (event, details) => `Veranstaltung ${event} angelegt: ${details}`,
+  eventChanged: (event, details) => `Veranstaltung ${event} geändert: ${details}`,
+  name: (name) => `Name ${name}`,
+  starts: (time) => (time === null ? 'ohne Termin' : `beginnt ${time}`),
+  ends: (time) => (time === null ? 'endet nach drei Stunden' : `endet ${time}`),
+  salesEnd: (time) => (time === null ? 'Verkauf bis zum Ende' : `Verkauf bis ${time}`),
+  quota: (n) => (n === null ? 'ohne Kontingent' : `höchstens ${n}`),
+  keep: (n) => (n === 0 ? 'keine Vorräte' : `Vorrat von ${n} je Kiosk`),
+  reentry: (allowed) => (allowed ? 'Wiedereinlass erlaubt' : 'kein Wiedereinlass'),
+  clerkAdded: (clerk, details) => `Mitarbeiter ${clerk} angelegt: ${details}`,
+  clerkChanged: (clerk, details) => `Mitarbeiter ${clerk} geändert: ${details}`,
+  permissions: (list) => (list === '' ? 'keine Berechtigungen' : `Berechtigungen: ${list}`),
+  newPin: 'neue PIN',
+  active: (active) => (active ? 'darf sich wieder anmelden' : 'darf sich nicht mehr anmelden'),
+  shiftOpened: (amount) => `Schicht mit ${amount} geöffnet`,
+  shiftClosed: (shift) => `Schicht ${shift} geschlossen`,
+  paidIn: (amount, reason) => `${amount} eingelegt (${reason})`,
+  paidOut: (amount, reason) => `${amount} entnommen (${reason})`,
+};
+
+export const commandConsole: Catalogue['commandConsole'] = {
+  title: 'Konsole',
+  prompt: 'Befehl',
+  run: 'Ausführen',
+  running: '…',
+  hint: 'Dieselben Befehle und Antworten wie in der Kommandozeile, auf Englisch. help zeigt eine Liste; Pfeil nach oben ruft frühere Befehle auf.',
+};

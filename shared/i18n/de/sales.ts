@@ -1,0 +1,113 @@
+// Texts for what happens to a sale afterwards: finding it, refunding it, and checking its tickets at the gate.
+
+import type { Catalogue } from '../catalogue';
+import { ticketCount } from './plurals';
+
+export const sales: Catalogue['sales'] = {
+  correct: 'Zahlung korrigieren',
+  correctText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
+  title: 'Verkäufe',
+  text: 'Ticket- oder Verkaufsnummer',
+  when: 'Zeit',
+  period: 'Zeitraum',
+  spans: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
+  day: 'Datum',
+  event: 'Veranstaltung',
+  clerk: 'Mitarbeiter',
+  kiosk: 'Kiosk',
+  payment: 'Zahlungsart',
+  status: 'Status',
+  all: 'Alle',
+  statuses: { live: 'Verkauft', void: 'Erstattet', cancelled: 'Abgebrochen' },
+  reset: 'Filter löschen',
+  none: 'Keine passenden Verkäufe',
+  noneHint: 'Mit weniger Filtern oder einer anderen Nummer suchen.',
+  filters: 'Weitere Filter',
+  more: 'Mehr anzeigen',
+  details: 'Gewählter Verkauf',
+  choose: 'Einen Verkauf wählen oder ein Ticket scannen.',
+  tickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
+  printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'gedruckt' : `${times}-mal gedruckt`),
+  states: { good: 'gültig', used: 'entwertet', void: 'erstattet' },
+  undone: 'Erstattet',
+  partly: (n) => `${n} erstattet`,
+  approver: (name) => `genehmigt von ${name}`,
+  print: 'Drucken',
+  void: 'Erstatten',
+};
+
+export const refunds: Catalogue['refunds'] = {
+  title: 'Noch zu erstatten',
+  left: (sales, n, amount) =>
+    `Abgesagt: noch ${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`} mit ${ticketCount(n)} zu erstatten, ${amount}.`,
+  cash: (amount) => `Davon ${amount} in bar.`,
+  none: 'Es ist nichts mehr zu erstatten.',
+  list: 'Erstatten',
+  refund: 'Erstatten',
+  refundSale: (sale) => `Verkauf ${sale} erstatten`,
+  reason: 'Veranstaltung abgesagt',
+  close: 'Schließen',
+};
+
+export const voiding: Catalogue['voiding'] = {
+  title: (sale) => `Verkauf ${sale} erstatten?`,
+  refund: (amount, kind) => `${amount} erstatten (${kind}).`,
+  text: 'Die Tickets werden ungültig und gehen zurück in den Verkauf.',
+  reason: 'Grund',
+  reasons: {
+    changed: 'Kundenwunsch',
+    wrong: 'Falsche Tickets',
+    payment: 'Zahlung fehlgeschlagen',
+    duplicate: 'Aus Versehen doppelt verkauft',
+  },
+  words: 'Anderer Grund',
+  tickets: 'Zu erstattende Tickets',
+  all: (n) => `Alle ${n} Tickets`,
+  done: 'Erstattung gebucht.',
+  giveBack: (amount) => `${amount} bar auszahlen.`,
+  wasUsed: 'entwertet',
+  used: (n) =>
+    n === 1
+      ? 'Eines dieser Tickets ist entwertet. Die Leitung muss die Erstattung genehmigen, und der Platz bleibt belegt.'
+      : `${n} dieser Tickets sind entwertet. Die Leitung muss die Erstattung genehmigen, und ihre Plätze bleiben belegt.`,
+  keep: 'Nicht erstatten',
+  do: 'Verkauf erstatten',
+  some: (n) => `${ticketCount(n)} erstatten`,
+};
+
+export const gate: Catalogue['gate'] = {
+  code: 'Ticket scannen',
+  check: 'Prüfen',
+  mode: 'Scanmodus',
+  modes: { in: 'Einlass', out: 'Auslass', verify: 'Nur prüfen' },
+  events: 'Einlass für',
+  today: 'Heutige Veranstaltungen',
+  none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
+  last: 'Letzter Scan',
+  asking: 'Wird geprüft …',
+  delayed: 'Verzögerte Scans',
+  askingText: 'Warten auf Bestätigung der anderen Kioske.',
+  ready: 'Bereit zum Scannen',
+  readyText: 'Den Code auf dem Ticket scannen.',
+  earlier: 'Bisherige Scans',
+  earlierNone: 'Keine früheren Scans.',
+  done: { in: 'Eingelassen', out: 'Auslass erfasst', undo: 'Zurückgenommen' },
+  undo: 'Scan zurücknehmen',
+  notInside: 'Nicht eingelassen',
+  good: 'Ticket gültig',
+  signatureOnly: 'Ticket echt',
+  signatureText: 'Nur die Signatur wurde geprüft. Der Verkauf ist hier noch nicht bekannt.',
+  used: 'Bereits entwertet',
+  wrongEvent: 'Falsche Veranstaltung',
+  void: 'Ticket erstattet',
+  cancelled: 'Abgesagt',
+  noTicket: 'Kein Ticket dieses Standorts',
+  unknown: 'Nicht bestätigt',
+  refused: 'Kein Einlass',
+  checkId: (category) => `${category}: Ausweis prüfen`,
+  inside: (n) => `${n} anwesend`,
+  ticket: (number, event, sale) => `Ticket ${number}, ${event}, Verkauf ${sale}`,
+  first: (at, kiosk, clerk) => `Eingelassen ${at} an Kiosk ${kiosk} von ${clerk}. Kein weiterer Einlass.`,
+  notUsedUp: 'Hier kein Einlass. Das Ticket wurde nicht entwertet.',
+  undone: (at, kiosk, clerk) => `Erstattet am ${at} an Kiosk ${kiosk} von ${clerk}. Kein Einlass.`,
+};

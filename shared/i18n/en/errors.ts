@@ -1,0 +1,430 @@
+// The messages that a kiosk sends to people: refusals, errors and warnings. `../messages.ts` has the functions that create them.
+// Their types are declared here because they are recursive: the codes are the keys of `errors`, and one message can quote another.
+
+import { plainMoney } from '../../domain/money';
+
+export type MessageCode = keyof typeof errors;
+
+/** A message as a code and its values, which the receiver formats in its own language. It is plain data, for IPC and files. */
+export interface LocalizedMessage {
+  readonly code: MessageCode;
+  readonly values: readonly unknown[];
+}
+
+/** What a kiosk waits for before the site is founded. */
+export type FoundingWait =
+  | { readonly kind: 'connecting' }
+  /** It has lost its data, and reaches no kiosk with data. */
+  | { readonly kind: 'no_sales' }
+  | { readonly kind: 'founding'; readonly awaited: readonly number[] }
+  /** The founders have signed different lists. */
+  | { readonly kind: 'disagreement'; readonly said: LocalizedMessage };
+
+/** Why a kiosk can't sell. `notSelling` formats it. */
+export type NotSelling =
+  | FoundingWait
+  | { readonly kind: 'problem'; readonly said: LocalizedMessage }
+  /** It waits for the network, the clock or a port, and continues by itself. */
+  | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
+  | { readonly kind: 'removed'; readonly slot: number }
+  | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
+  | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
+  | { readonly kind: 'electing'; readonly reached: number; readonly members: number };
+
+/** Joins names with commas. `more` is the number of names that are left out. */
+function listed(names: readonly string[], more: number): string {
+  return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
+}
+
+function holders(kiosks: readonly number[], n: number): string {
+  return kiosks.length === 1 ? `kiosk ${kiosks[0]} holds ${n} and is cut off` : `kiosks ${kiosks.join(', ')} hold ${n} and are cut off`;
+}
+
+/** What a refused request would have done. */
+export type NotDone = 'sold' | 'cancelled' | 'known_cancelled' | 'undone' | 'printed' | 'noted' | 'let_in' | 'changed';
+
+const NOT_DONE: Readonly<Record<NotDone, string>> = {
+  sold: 'nothing was sold',
+  cancelled: 'nothing was cancelled',
+  known_cancelled: 'it is unknown whether anything was cancelled',
+  undone: 'nothing was refunded',
+  printed: 'nothing was printed',
+  noted: 'nothing was noted as printed',
+  let_in: 'nobody was admitted',
+  changed: 'nothing was changed',
+};
+
+/** What a file could not be used for. */
+export type FileWork = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
+
+const FILE_WORK: Readonly<Record<FileWork, string>> = {
+  load: 'load',
+  write: 'write',
+  journal: 'write the journal in',
+  snapshot: 'write a snapshot in',
+  folder: 'open the data folder',
+  history: 'write the history in',
+};
+
+const REMEDIES: Readonly<Record<string, string>> = {
+  ENOSPC: 'the disk is full: free some space, then restart this kiosk',
+  EDQUOT: 'the disk quota is used up: free some space, then restart this kiosk',
+  EROFS: 'the disk has become read-only: check it, then restart this kiosk',
+  EIO: 'the disk reports an error: check or replace it, then restart this kiosk',
+  EACCES: 'this user may not use the file: correct its owner and mode, then restart this kiosk',
+  EPERM: 'this user may not use the file: correct its owner and mode, then restart this kiosk',
+};
+
+type ChangeKind = 'add' | 'remove' | 'readmit' | 'leader' | 'address';
+
+const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
+  add: (kiosk) =>
+    `kiosk ${kiosk} can't be added: the site has the maximum number of members, or kiosk ${kiosk} is a member that lost its data (then use: change readmit ${kiosk})`,
+  remove: (kiosk) => `kiosk ${kiosk} is the last member and can't be removed; add another one first`,
+  readmit: (kiosk) => `kiosk ${kiosk} can't be readmitted, because it has not lost its data; see status`,
+  leader: (kiosk) => `kiosk ${kiosk} can't lead now, because it is unreachable or far behind; try again later`,
+  address: (kiosk) => `kiosk ${kiosk} can't have this address; see its current one with status`,
+};
+
+/** How far a kiosk is on its way to membership. */
+type JoiningStep = 'contacting' | 'catching_up' | 'voting';
+
+/** What a permission allows. */
+const DOING = {
+  sell: 'selling',
+  void: 'refunding a sale',
+  reprint: 'reprinting tickets',
+  admit: 'admitting people',
+  reports: 'viewing reports',
+  events: 'changing events',
+  kiosks: 'changing the kiosks of the site',
+  clerks: "changing clerks, closing other clerks' shifts and refunding used tickets",
+} as const;
+
+/**
+ * The messages by code. Clients and log files always use the English text.
+ * A value named `detail` is a message of the system, a spooler or a library, which is not translated.
+ */
+export const errors = {
+  // Reserves.
+  lent: () => 'reserves have to come back first; the kiosk tries again by itself',
+  sold_out_but_lent: (name: string, kiosks: readonly number[], n: number) => `${name} is sold out; ${holders(kiosks, n)}`,
+  not_enough_but_lent: (name: string, left: number, kiosks: readonly number[], n: number) =>
+    `only ${left} of ${name} left (${holders(kiosks, n)}); choose fewer`,
+  below_lent: (smallest: number, name: string) =>
+    `${name} needs at least ${smallest} tickets for what is sold, held or in reserves; to get the reserves back, set the number to keep to 0, and write off lost ones`,
+  none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
+  few_left_here: (name: string, left: number) => `this kiosk is cut off and has only ${left} of ${name} left; choose fewer`,
+  needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
+  sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
+  only_selling: (notDone: NotDone) =>
+    `${NOT_DONE[notDone]}: this kiosk is cut off, and only sells from its reserve; try again when the network is back`,
+  not_reported_by: (kiosk: number) =>
+    `kiosk ${kiosk} is connected, but has not reported this sale; scan again in a few seconds, and call a manager if it is still refused`,
+  sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
+  ticket_of_thief: (kiosk: number) =>
+    `this ticket is from kiosk ${kiosk}, which was stolen, and its sale was never reported; don't admit anybody, and call a manager`,
+  unknown_reserve: (reserve: string) => `there is no open reserve ${reserve}; status lists the reserves`,
+  write_off_asks: (event: string, first: number, last: number) =>
+    `the last ticket number of ${event} that this kiosk sold is needed; give ${event}=N with N from ${first} to ${last}, or 0 if it sold none`,
+  holder_runs: (kiosk: number) =>
+    `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
+  reserve_lost: (reserve: string, kiosk: number) =>
+    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; import its ledger.db if you have it, and once it can never sell again: write-off ${reserve}`,
+  own_reserve_lost: (reserve: string) =>
+    `this kiosk can't be sure what it has sold from its reserve, so it does not sell offline; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
+  own_reserve_held_back: (reserve: string) =>
+    `this kiosk gets no new reserve while numbers of reserve ${reserve} are held back; import their sales, or start it with --rejoin while all other kiosks run`,
+  ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
+  no_ledger: (file: string) =>
+    `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
+  ledger_in_part: (file: string, sales: number) =>
+    `${file} is damaged, and only ${sales} new sales could be read and imported; count the others by their tickets before you write off`,
+  note_sold_twice: (number: number, event: string, sale: string, other: string) =>
+    `ticket ${number} of ${event} was sold twice, in sales ${other} and ${sale}; refund one of them`,
+  note_repeated: (sale: string, other: string) =>
+    `one request made two sales, ${other} and ${sale}; if the customer paid only once, refund one of them`,
+  note_replaced: (sale: string, other: string) => `sale ${sale} replaces sale ${other}, which was never printed; there is nothing to do`,
+  note_request_cancelled: (sale: string) =>
+    `sale ${sale} is valid, although its request was cancelled elsewhere; if nobody has its tickets, refund it`,
+  note_price_changed: (sale: string) => `the price has changed meanwhile; sale ${sale} keeps the price that was paid`,
+  note_shift_closed: (sale: string) => `the shift of sale ${sale} was closed meanwhile; the sale is listed beside its Z report`,
+  note_event_cancelled: (sale: string, event: string) => `${event} was cancelled meanwhile; sale ${sale} is on the list of refunds`,
+  note_event_lost: (sale: string, event: string) =>
+    `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
+
+  // Refusals from the log.
+  no_events: () => 'this site has no events yet; ask a manager to add one',
+  unknown_event: (event: string, known: readonly string[], more: number) => `there is no event "${event}"; events: ${listed(known, more)}`,
+  unknown_category: (event: string, category: string, known: readonly string[], more: number) =>
+    `event ${event} has no category "${category}"; categories: ${listed(known, more)}`,
+  sold_out: (name: string) => `${name} is sold out; choose another event, or ask a manager to raise its capacity`,
+  not_enough: (name: string, left: number, asked: number) => `only ${left} of ${name} left, but ${asked} requested; choose fewer`,
+  category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another category`,
+  category_not_enough: (category: string, name: string, left: number, asked: number) =>
+    `only ${left} ${category} tickets left for ${name}, but ${asked} requested; choose fewer`,
+  closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
+  sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
+  event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
+  not_yet: () => 'this needs the newest program at every kiosk: update the others first',
+  expired: (notDone: NotDone) => `this request is too old; ${NOT_DONE[notDone]}, please start again`,
+  unknown_hold: (hold: string) => `hold ${hold} has ended, or its tickets were sold; sell them without it`,
+  hold_past: () => 'this time has passed; choose a later time for the hold',
+  hold_after_sales: (name: string) => `sales for ${name} end before that; hold the tickets until an earlier time`,
+  ends_first: () => 'an event must end after it starts; change both times',
+  holds_full: (name: string, max: number) => `${name} already has the maximum of ${max} holds; release one of them`,
+  id_reused: (id: string) => `request id ${id} was already used for something else; use another id`,
+  cancelled: (id: string) => `request ${id} was cancelled; nothing was sold`,
+  withdrawn: () => 'this change was withdrawn; nothing was changed',
+  unknown_sale: (sale: string) => `there is no sale ${sale}; look it up by a ticket's number`,
+  already_void: (sale: string) => `sale ${sale} was already refunded; its tickets are no longer valid`,
+  ticket_refunded: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; check the sale again`,
+  used_refund: (sale: string) => `tickets of sale ${sale} were used: only a manager can refund them`,
+  refunded_in_part: (sale: string) => `tickets of sale ${sale} were refunded, so it can only be voided: void ${sale}`,
+  sale_cancelled: (sale: string) => `sale ${sale} was cancelled; it has no tickets`,
+  not_claimed: (sale: string) => `some of these tickets of sale ${sale} were never printed; print them`,
+  printed: (sale: string) => `tickets or a receipt of sale ${sale} were printed, so it can only be refunded: void ${sale}`,
+  used_before: (number: number, event: string, kiosk: number) =>
+    `ticket ${number} of ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
+  no_reentry: (name: string) => `people who leave ${name} can't come back; a manager can allow it`,
+  not_inside: (number: number, event: string) => `nobody is inside with ticket ${number} of ${event}; let its holder in first`,
+  void_late: () => 'only the clerk who sold it can undo a sale, at the same kiosk and within a minute; after that a manager refunds it',
+  undo_late: () => 'this scan is more than a minute old: only a manager can undo it',
+  undo_other: (clerk: string) => `${clerk} scanned this ticket: only a manager can undo that for somebody else`,
+  wrong_event: (name: string) => `this ticket is for ${name}, which this gate doesn't let in now; the ticket is not used up`,
+  not_cancellable: (id: string) => `request ${id} can't be cancelled: it is not a sale, and it has taken effect`,
+  change_pending: () => 'another membership change is still pending; try again later',
+  no_member: (kiosk: number) => `kiosk ${kiosk} is not a member of this site; status lists the members`,
+  change_not_allowed: (kind: ChangeKind, kiosk: number) => NOT_ALLOWED[kind](kiosk),
+  change_alone: () => 'a membership change needs a log entry of its own; request it separately',
+  clerks_exist: () => 'this site already has clerks; sign in as one of them',
+  first_is_manager: () => 'the first clerk of a site must be a manager: add the permission "clerks"',
+  clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,
+  clerks_full: (max: number) => `this site already has the maximum of ${max} clerks; reuse one of them`,
+  unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk}`,
+  last_manager: (clerk: string) => `${clerk} is the last manager; add another one first`,
+  price_changed: (total: number, expected: number, currency: string) =>
+    `prices have changed: the total is ${plainMoney(total, currency)} now, not ${plainMoney(expected, currency)}; tell the customer and sell again`,
+  refund_changed: (sale: string) => `sale ${sale} was changed meanwhile, and so was its refund; check the amount and refund it again`,
+  not_paid: (total: number, given: number, currency: string) =>
+    `the total is ${plainMoney(total, currency)}, but only ${plainMoney(given, currency)} was given: ${plainMoney(total - given, currency)} is missing`,
+  not_free: (total: number, currency: string) => `the total is ${plainMoney(total, currency)}, so it is not free; choose cash or card`,
+  part_unfit: (total: number, cash: number, currency: string) =>
+    `the total is ${plainMoney(total, currency)}, so ${plainMoney(cash, currency)} can't be the cash part; choose a smaller amount that can be paid in notes and coins`,
+  drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
+  refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
+  shift_elsewhere: (clerk: string, shift: number, kiosk: number) => `${clerk} has shift ${shift} open at kiosk ${kiosk}; close it first`,
+  unknown_shift: (shift: number) => `there is no shift ${shift}; open one`,
+  shift_closed: (shift: number, z: number) => `shift ${shift} was closed (Z report ${z}); open a new one and try again`,
+  event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
+  events_full: (max: number) => `this site already has the maximum of ${max} events; use a category of an existing one`,
+  category_twice: (category: string) => `category ${category} appears twice; list each one once`,
+  below_sold: (highest: number, event: string) =>
+    `tickets up to number ${highest} of ${event} are sold or held; choose a capacity of at least ${highest}`,
+  categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
+
+  // Refusals of this kiosk.
+  unable: (notDone: NotDone, why: NotSelling | null, kiosk: number) =>
+    `${NOT_DONE[notDone]}: ${why === null ? 'there is no leader' : notSelling(why, kiosk)}`,
+  majority_away: (kiosks: readonly number[], site: string) =>
+    `nothing was changed: a majority needs some of the kiosks ${kiosks.join(', ')}; start them or, if they are lost for good, use: recover ${site}`,
+  unknown_yet: (id: string) => `outcome unknown: the request may still complete; repeat it, here or at another kiosk, with the id ${id}`,
+  sold_and_unsure: (id: string) =>
+    `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
+  cancelling: (id: string) =>
+    `the cancellation of ${id} is saved; it takes effect once a majority is reachable. Until then it may still be sold`,
+  cancels_itself: () => 'a request can’t cancel itself: use another id',
+  no_own_shift: (clerk: string) => `${clerk} has no open shift at this kiosk; open one with: shift open <money>`,
+  drawer_closed: (name: string) => `${name} has no open shift at this kiosk; count the drawer and open one`,
+  cash_back_drawer: (name: string) => `a cash refund needs an open shift, and ${name} has none at this kiosk; open one`,
+  code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
+  code_of_other_site: () => 'this ticket is from another site: it is not valid here',
+  code_forged: () => 'this code was not signed by this site: the ticket is forged or was changed',
+  codes_uncheckable: (why: LocalizedMessage): string => `codes can't be checked at this kiosk: ${formatMessage(why)}`,
+  ticket_key_missing: (file: string) =>
+    `the signing key ${file} is missing; get this kiosk's bundle or a new provisioning file from the operator`,
+  ticket_key_unreadable: (file: string, code: string) => `the signing key ${file} can't be read (${code}): correct its owner and mode`,
+  ticket_key_wrong: (file: string) =>
+    `the signing key ${file} is invalid; get this kiosk's bundle or a new provisioning file from the operator`,
+  ticket_forged: (sale: string) => `this ticket is forged: it does not belong to sale ${sale}; don't admit anybody, and tell the manager`,
+  not_of_sale: (sale: string, number: number, event: string) => `sale ${sale} has no ticket ${number} of ${event}; don't admit anybody`,
+  ticket_undone: (sale: string) => `this ticket of sale ${sale} was refunded, so it is no longer valid; don't admit anybody`,
+  never_made: (sale: string) => `sale ${sale} does not exist, although the code is signed: don't admit anybody, and tell the manager`,
+  unknown_here: (sale: string) => `there is no sale ${sale} here; look it up by a ticket's number`,
+  no_tickets_left: (sale: string) => `sale ${sale} no longer has tickets; sell new ones`,
+  not_all_of_sale: (sale: string) => `sale ${sale} does not have all of these tickets; check the sale again`,
+  which_ticket: (number: number, sale: string) => `sale ${sale} has several tickets ${number}: add the event, for example match/${number}`,
+  no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${sale} at another kiosk`,
+  being_cancelled: (sale: string) => `sale ${sale} is being cancelled at this kiosk, so it can't be printed; wait for the result`,
+  other_site: (own: string, site: string) => `this is a kiosk of site ${own}, not of ${site}; use that name`,
+  no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
+  recover_removed: () =>
+    'this kiosk was removed, so it would sell tickets again that others have sold since; recover at a member, or restore a backup',
+  recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
+  recover_asks: (site: string, events: readonly { readonly id: string; readonly downward: boolean }[], away: readonly number[]) =>
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; give ${events
+      .map(({ id, downward }) => `for ${id} the ${downward ? 'lowest' : 'highest'} number that anybody has seen`)
+      .join(
+        ', ',
+      )}, or 0 for none: recover ${site} ${events.map(({ id }) => `${id}=N`).join(' ')}. Not reached from here: kiosk ${away.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
+  nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
+  kiosk_nowhere: (kiosk: number, op: string, known: readonly number[]) =>
+    `the address of kiosk ${kiosk} is unknown: use ${op} ${kiosk} host:port, or add it to the site file (which has ${known.join(', ')})`,
+  say_where: (kiosk: number) => `the new address of kiosk ${kiosk} is missing: change address ${kiosk} host:port`,
+  still_joining: (kiosk: number, step: JoiningStep, address: string | null) =>
+    `${
+      step === 'contacting'
+        ? `kiosk ${kiosk} does not answer${address === null ? '' : ` at ${address}`} (is it running?)`
+        : `kiosk ${kiosk} is not yet a member (${step.replace('_', ' ')})`
+    }; the site keeps trying. To withdraw this: change remove ${kiosk}`,
+  stopped: () => 'this kiosk has stopped; restart it',
+
+  // At the window.
+  recover_by_client: () =>
+    'this kiosk does not know yet whether the site has clerks: run recover with the command-line client at this kiosk',
+  watch_by_client: () => '--watch only works in the command-line client; see the Kiosks screen instead',
+  clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again once it is selling',
+  signed_out: () => 'nobody is signed in at this kiosk; sign in first',
+  locked: () => 'the screen is locked; enter your PIN',
+  not_permitted: (permission: keyof typeof DOING) => `you don't have permission for ${DOING[permission]}; ask a manager for a PIN`,
+  may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
+  clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
+  wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
+  pin_wait: (seconds: number) => `too many wrong PINs; wait ${seconds} s, then try again`,
+  not_committed: (sale: string) => `there is no committed sale ${sale}; only committed sales can be printed`,
+  no_permission: () => "you don't have permission for this; ask a manager to sign in",
+  operator_only: () => 'only the operator can do this; use the command-line client',
+  not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
+  outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
+  actions_lost: () => 'the list of open actions was damaged; check the last actions before the restart in the log before you repeat one',
+  still_checking: () => 'this was not sent, because an earlier attempt was still being checked; see its outcome under Messages',
+  action_unsaved: (code: string) => `nothing was done, because this kiosk can't write to its disk (${code}); call the operator`,
+  not_leading: (kiosk: number) => `kiosk ${kiosk} has not become the leader; check that it is running, and try again`,
+  export_unwritable: (folder: string, code: string) =>
+    `nothing was exported: ${folder} can't be written to (${code}); free some space or check its permissions`,
+  file_not_opened: (file: string) => `${file} could not be opened; open it from the file manager`,
+  export_crowded: (names: number, folder: string) =>
+    `nothing was exported: there are already ${names} files with that name in ${folder}; delete some`,
+  misunderstood: (detail: string) => `invalid request: ${detail}`,
+  foreign_page: () => "only the kiosk's own page can do this; reload it",
+  unexpected: (detail: string) => detail,
+
+  // Printing.
+  print_under_way: (sale: string) => `tickets of sale ${sale} are already being printed; wait for them`,
+  receipt_under_way: (sale: string) => `the receipt of sale ${sale} is already being printed; wait for it`,
+  print_gone: () => 'this print job is no longer in the queue; see its sale',
+  print_never_given: () => 'these tickets were never sent to a printer: print them',
+  print_not_failed: () => 'this print job has not failed: there is nothing to print again',
+  print_leaving: () => 'this print job is being sent to the printer; wait a moment',
+  print_undecided: () => 'it is unknown whether these tickets were printed: choose "print a copy" or "already printed" first',
+  queue_unwritable: (folder: string, code: string) =>
+    `the print queue can't be saved in ${folder} (${code}); free some space and print again`,
+  spooler_silent: (detail: string) => `the print spooler does not answer (${detail}); make sure that it is running, or print to the folder`,
+  pdf_failed: () => 'the PDF could not be made; try again',
+  print_page_crashed: () => 'the process that prepares pages has crashed; print again',
+  page_not_ready: (name: string) => `the page ${name} could not be prepared; print again`,
+
+  // What stops a kiosk.
+  file_failed: (work: FileWork, file: string, code: string) =>
+    `could not ${FILE_WORK[work]} ${file} (${code}); ${REMEDIES[code] ?? 'check the disk, then restart this kiosk'}`,
+  write_stalled: (file: string) =>
+    `the disk does not answer, so sales or printing may be stuck; use another kiosk, and check the disk with ${file}`,
+  disk_silent: (folder: string) =>
+    `the disk with ${folder} does not answer, so this kiosk can't sell: use another kiosk, and check the disk`,
+  snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; restart this kiosk with --rejoin`,
+  history_contradicts: (slot: number) =>
+    `the log and the history of this kiosk differ up to slot ${slot}: restart it with --rejoin, which sets its data aside`,
+  journal_miscounted: (file: string, held: number, read: number) =>
+    `the journal ${file} holds ${held} records, but the database reads ${read}; this kiosk must not vote`,
+  data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
+  too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
+  disk_forgot: (peer: number, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>
+    `kiosk ${peer} remembers a vote of this kiosk in ballot ${heardRound} and slot ${heardSlot}, but its disk only had ballot ${hadRound} and slot ${hadSlot}: the disk has lost data, so this kiosk must not vote`,
+  start_again: (why: LocalizedMessage, kiosk: number): string =>
+    `${formatMessage(why)}; restart it: it sets its data aside, joins as a new kiosk, and votes again after change readmit ${kiosk}`,
+
+  older_generation: (kiosk: number, generation: number, own: number) =>
+    `kiosk ${kiosk} continued the site as generation ${generation} after a recovery without kiosk ${own}, so this one does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}. If the recovery was a mistake, stop kiosk ${kiosk}, and this one sells again`,
+  recovery_was_needless: (alive: readonly number[], own: number) =>
+    `kiosk ${own} was recovered, but kiosks ${alive.join(' and ')} are still selling, so this one does not sell: write down what it sold since the recovery (show), restart it with --rejoin, then use change readmit ${own} at kiosk ${alive[0]}`,
+  states_differ: (own: number, others: readonly number[]) =>
+    `kiosk ${own} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, restart the wrong one with --rejoin`,
+  recovered_twice: (kiosk: number, own: number) =>
+    `kiosks ${kiosk} and ${own} were recovered separately, kiosk ${kiosk} first, so kiosk ${own} does not sell: restart it with --rejoin, then add it again at kiosk ${kiosk}`,
+
+  // Warnings.
+  clock_ahead: (hours: number, minutes: number) =>
+    `this machine's clock is ${hours} h ${minutes} min ahead of the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
+  clock_behind: (hours: number, minutes: number) =>
+    `this machine's clock is ${hours} h ${minutes} min behind the other kiosks; correct the clock and the time zone. Until then the other kiosks' time applies`,
+  site_file_differs: (file: string, site: string) =>
+    `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
+
+  // What a kiosk waits for. It continues by itself.
+  port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
+  own_certificate_revoked: (kiosk: number) =>
+    `the certificate of kiosk ${kiosk} was revoked; give it a new one, and connect it to the other kiosks`,
+  fences_unreadable: (file: string) =>
+    `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
+  runs_twice: (kiosk: number) =>
+    `kiosk ${kiosk} runs twice, and the site uses the other machine; bring this one the files of its own kiosk, or end the other`,
+  name_unknown: (kiosk: number, host: string) =>
+    `waiting for the network: the address of ${host} (kiosk ${kiosk}) can't be found; if this does not change, correct the name in the site file`,
+  not_valid_now: (kiosk: number, today: string) =>
+    `the certificate of kiosk ${kiosk} is not valid on ${today}, the date of this machine's clock; correct the clock or renew the certificate`,
+
+  // Founders that can't agree.
+  founder_of_other_site: (kiosk: number) => `kiosk ${kiosk} belongs to another site with the same name; give all kiosks the same site file`,
+  founder_of_earlier_data: (kiosk: number) =>
+    `kiosk ${kiosk} has signed with an earlier data folder of this kiosk: nothing was sold yet, so empty the data folders of all founders and start them again`,
+  founder_with_other_events: (kiosk: number) =>
+    `kiosk ${kiosk} has signed other events: give both the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
+  founder_with_other_locality: (kiosk: number) =>
+    `kiosk ${kiosk} has signed another currency, time zone or place: give both the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
+  founder_with_other_list: (kiosk: number) =>
+    `kiosk ${kiosk} has signed another list of founders: give all the same site file, empty the data folders of all founders and start them again (nothing was sold yet)`,
+
+  // The first start of a machine.
+  no_provisioning_file: () => 'this is not a provisioning file: choose the file for this kiosk, whose name ends in .provision',
+  wrong_code: (kiosk: number) =>
+    `the code does not open the file for kiosk ${kiosk}: enter this kiosk's code; if it is right, the file was changed: get a new one`,
+  file_of_other_version: () => 'this provisioning file is from another version of the program: ask the operator for a new one',
+  file_contradicts_itself: () => 'this provisioning file is inconsistent: ask the operator for a new one',
+  file_unusable: (detail: string) => `this provisioning file can't be used: ${detail}`,
+  site_in_the_way: (site: string, folder: string, uid: string) =>
+    `there is another site named ${site} in ${folder} (uid ${uid}): move that folder away first`,
+  packed_for_other_site: (site: string, own: string) =>
+    `this file is for site ${site}, but this program was made for ${own}: get this kiosk's own file`,
+  file_first: () => 'open the provisioning file first',
+  page_not_taken: (printer: string, detail: LocalizedMessage | string): string =>
+    `the printer ${printer} refused the page${detail === '' ? '' : `: ${typeof detail === 'string' ? detail : formatMessage(detail)}`}`,
+} as const;
+
+/** Formats a message. The text begins with a lower-case letter, so that it can be part of a sentence. */
+export function formatMessage({ code, values }: LocalizedMessage): string {
+  return (errors[code] as (...values: readonly unknown[]) => string)(...values);
+}
+
+/** Explains why a kiosk can't sell. The text begins with a lower-case letter. */
+export function notSelling(why: NotSelling, kiosk: number): string {
+  switch (why.kind) {
+    case 'problem':
+    case 'hindrance':
+    case 'disagreement':
+      return formatMessage(why.said);
+    case 'connecting':
+      return 'waiting for another kiosk to connect';
+    case 'no_sales':
+      return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, restore them (manual for operators, "Everything is lost")';
+    case 'founding':
+      return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
+    case 'removed':
+      return `kiosk ${kiosk} was removed from the site at slot ${why.slot}; add it again to sell here`;
+    case 'fetching':
+      return `this kiosk is far behind and is loading the sales (${why.have} of ${why.of})`;
+    case 'no_majority':
+      return `this kiosk reaches ${why.reached} of ${why.members} members, but needs a majority to sell; start the others or check the network`;
+    case 'electing':
+      return `this kiosk reaches ${why.reached} of ${why.members} members; they are electing a leader`;
+  }
+}

@@ -1,0 +1,169 @@
+// Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
+
+import { formatAge } from '../age';
+
+export const nav = {
+  sell: 'Sell',
+  holds: 'Holds',
+  sales: 'Sales',
+  printing: 'Printing',
+  gate: 'Gate',
+  shift: 'Shift',
+  reports: 'Reports',
+  events: 'Events',
+  clerks: 'Clerks',
+  kiosks: 'Kiosks',
+  log: 'Log',
+  console: 'Console',
+  label: 'Screens',
+};
+
+export const header = { kiosk: (id: number) => `Kiosk ${id}` };
+
+export const majority = {
+  starting: 'Waiting for majority',
+  connecting: 'connecting to the other kiosks',
+  selling: 'Selling',
+  waiting: 'Waiting for majority',
+  cut_off: 'Cut off',
+  removed: 'Removed',
+  notMember: 'no longer part of the site',
+  faulty: 'Stopped',
+  startAgain: 'restart this kiosk',
+  reached: (n: number, m: number) => `${n} of ${m} ${m === 1 ? 'kiosk' : 'kiosks'}`,
+  leader: (id: number) => `kiosk ${id} leads`,
+  noLeader: 'no leader',
+};
+
+export const state = {
+  loading: 'Starting …',
+  loadingList: 'One moment …',
+  cantStart: "This kiosk can't start; it keeps trying",
+  close: 'Close',
+  problem: 'This kiosk has stopped',
+  founding: 'The site is not open yet',
+  learner: 'This kiosk is not a member yet',
+  removed: 'This kiosk was removed from the site',
+  estranged: 'This kiosk lost its data',
+  estrangedText: 'It can sell, but it has no vote until it is readmitted.',
+  lost: (id: number) => `Kiosk ${id} lost its data`,
+  certificate: {
+    soon: (day: string) => `This kiosk's certificate expires on ${day}`,
+    expired: (day: string) => `This kiosk's certificate expired on ${day}`,
+  },
+  certificateText: 'After that, the other kiosks refuse to connect to it. Tell the operator to renew it.',
+  warning: 'Tell the operator',
+  lostText: 'It is back without its data, and has no vote until it is readmitted.',
+  lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,
+  noScreens: 'You have no permissions yet. Ask a manager.',
+  noBridge: 'This page only works in a kiosk window. Start Quorum Kiosk.',
+  crashed: 'This screen has crashed. The kiosk is still running, and no sale is lost.',
+  reload: 'Reload the screen',
+};
+
+export const actions = {
+  title: 'Delayed actions',
+  checking: 'Checking …',
+  checkingText: 'It is not known yet whether this went through. Don’t repeat it, and hand nothing over yet. The outcome appears by itself.',
+  askElsewhere: 'This kiosk can’t find out now whether this went through. Check at another kiosk before you repeat it.',
+  hint: 'If you have already dealt with one of these, just tap OK.',
+  detach: 'Continue working',
+  doneText: 'This went through. Don’t repeat it.',
+  states: { checking: 'Checking', cancelling: 'Cancelling', done: 'Done', refused: 'Not done', unknown: 'Unknown' },
+};
+
+export const openSales = {
+  title: 'Messages',
+  checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
+  answered: (n: number) => (n === 1 ? '1 delayed action has finished' : `${n} delayed actions have finished`),
+  unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${n} sales are not printed`),
+  elsewhere: (n: number) => (n === 1 ? '1 sale from an offline kiosk is not printed' : `${n} sales from offline kiosks are not printed`),
+  elsewhereTitle: 'Sold at offline kiosks, not printed',
+  look: 'View',
+  close: 'Close',
+  none: 'All done: nothing is pending, and all tickets are printed.',
+  unprintedTitle: 'Sold, not printed yet',
+  cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
+  voidedText: (id: string) => `It was sold as sale ${id} and refunded later. Its tickets are on sale again.`,
+  unfinished: 'Printing did not finish. If you print these tickets again, they are marked as copies.',
+  cancelSale: 'Cancel sale',
+  print: 'Print',
+  seen: 'OK',
+  sale: (id: string, numbers: string, n: number) => `Sale ${id} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
+  printSale: (id: string) => `Print sale ${id}`,
+  what: (lines: readonly string[]) => lines.join(' + '),
+  line: (n: number, event: string, category: string) => `${n} × ${event}, ${category}`,
+};
+
+/** Identifies an error, for the clerk to quote on the phone. */
+export const fault = (kiosk: number | null, code: string) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · code ${code}`);
+
+export const exports = {
+  pdf: 'PDF',
+  open: 'Open',
+  csv: 'CSV',
+  saved: (file: string) => `Saved as ${file}`,
+  savedRows: (file: string, rows: number) => `${rows} rows saved as ${file}`,
+};
+
+export const settings = {
+  title: 'Language and appearance',
+  open: 'Language and appearance',
+  close: 'Done',
+  lock: 'Lock the screen when idle',
+  minutes: (n: number) => (n === 0 ? 'Never' : `${n} min`),
+  sound: 'Sounds after sales and scans',
+  sounds: { on: 'On', off: 'Off' },
+};
+
+export const theme = { label: 'Theme', system: 'System', light: 'Light', dark: 'Dark', contrast: 'High contrast' };
+
+export const language = { label: 'Language', name: 'English' };
+
+export const keyboard = {
+  title: 'On-screen keyboard',
+  letters: 'qwertyuiop asdfghjkl- zxcvbnm,.',
+  shift: 'Shift key',
+  units: { month: 'Month', day: 'Day', hour: 'Hour', minute: 'Minutes' },
+  later: 'later',
+  earlier: 'earlier',
+  space: 'Space',
+  enter: 'Enter',
+  hide: 'Hide the keyboard',
+};
+
+export const keypad = { erase: 'Delete', hundred: '00' };
+
+export const demo = {
+  title: 'Things to try',
+  sell: { name: 'Buy', hint: 'and print' },
+  log: { name: 'Show', hint: 'state and log' },
+  kiosks: { name: 'Add kiosk', hint: 'while selling' },
+  crash: { name: 'Crash', hint: 'close window' },
+  how: {
+    sell: 'Choose a quantity above, then press Sell.',
+    log: 'The state is at the top, the committed log below it.',
+    kiosks: 'Press Add kiosk beside one that is not a member yet.',
+  },
+  crashTitle: (id: number) => `Crash kiosk ${id}?`,
+  crashText:
+    'This kills the kiosk like a power cut. Closing its window does the same. No sale is lost, and the others keep selling as long as they have a majority.',
+  restart: 'Restart',
+  kiosk: (id: number) => `kiosk ${id}`,
+  allRunning: 'after a crash',
+};
+
+/** The application menu. */
+export const menu = {
+  stop: 'Exit this kiosk',
+  edit: 'Edit',
+  cut: 'Cut',
+  copy: 'Copy',
+  paste: 'Paste',
+  selectAll: 'Select all',
+  view: 'View',
+  system: 'System theme',
+  light: 'Light',
+  dark: 'Dark',
+  fullScreen: 'Full screen',
+};

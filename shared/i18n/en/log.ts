@@ -1,0 +1,163 @@
+// Texts for the Log screen and the Console.
+
+import { formatAge } from '../age';
+import { ticketCount } from './plurals';
+
+/** Describes a membership change that the log gives as a command line, for example `add 4`. */
+function describeChange(change: string): string {
+  const [kind, kiosk = '', where = ''] = change.split(' ');
+  switch (kind) {
+    case 'add':
+      return `Add kiosk ${kiosk}`;
+    case 'remove':
+      return `Remove kiosk ${kiosk}`;
+    case 'readmit':
+      return `Readmit kiosk ${kiosk}`;
+    case 'leader':
+      return `Make kiosk ${kiosk} the leader`;
+    case 'address':
+      return `Kiosk ${kiosk} moves to ${where}`;
+    default:
+      return `Change ${change}`;
+  }
+}
+
+export const log = {
+  title: 'Committed log',
+  state: 'Site status',
+  newest: 'Newest',
+  oldest: 'Oldest',
+  jump: 'Go to slot',
+  go: 'Go',
+  filter: 'Event',
+  allEvents: 'All events',
+  noSlot: (slot: number, first: number, last: number) => `There is no slot ${slot}: this log has ${first} to ${last}.`,
+  empty: 'Nothing is committed yet',
+  emptyFilter: 'Nothing is committed for this event',
+  searching: (slot: number) => `Searching … now at slot ${slot}`,
+  members: (ids: string) => `Members ${ids || 'none'}`,
+  leader: (id: number | null) => (id === null ? 'No leader' : `Leader ${id}`),
+  applied: (slot: number) => `Up to slot ${slot}`,
+  columns: { slot: 'Slot', ballot: 'Ballot', kiosk: 'Kiosk', what: 'What happened' },
+  kiosk: (id: number) => `Kiosk ${id}`,
+  print: (sale: string) => `Print sale ${sale}`,
+  details: (slot: number, n: number) => `All ${n} commands in slot ${slot}`,
+  detailsShort: (n: number) => `All ${n}`,
+  detailsTitle: (slot: number) => `Slot ${slot}`,
+  close: 'Close',
+  founding: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
+  noOps: (n: number, from: number, to: number) => `${n} no-ops fill slots ${from} to ${to}`,
+  noOp: 'No-op: fills a slot',
+  time: 'Time: sales or a hold ended',
+  configuration: (change: string, members: string, from: number) => `${change}: members ${members}, in force from slot ${from}`,
+  recovery: (generation: number, members: string) =>
+    `Recovery: generation ${generation} of the site begins with kiosk ${members} alone. Sales it never received from other kiosks are not counted`,
+  version: (version: number) => `All kiosks support command version ${version}`,
+  change: describeChange,
+  confirmed: 'Confirmed',
+  unconfirmed: (seconds: number) => `Not confirmed, ${formatAge(seconds)} old`,
+  refused: (reason: string) => `refused: ${reason}`,
+  notDone: 'not done',
+  reasons: {
+    sold_out: 'sold out',
+    lent: 'waits for reserves to come back',
+    not_enough: 'not enough left',
+    closed: 'event closed',
+    cancelled: 'cancelled',
+    withdrawn: 'withdrawn',
+    printed: 'already printed',
+    unknown_sale: 'unknown sale',
+    unknown_hold: 'no longer held',
+    already_void: 'already refunded',
+    expired: 'too old',
+    id_reused: 'request id already used',
+    unknown_event: 'unknown event',
+    unknown_category: 'unknown category',
+    change_pending: 'another change was pending',
+    unknown_kiosk: 'unknown kiosk',
+    not_allowed: 'not allowed',
+    not_paid: 'not paid',
+    price_changed: 'amount changed',
+    no_shift: 'no open shift',
+    already_used: 'already used',
+    wrong_event: 'wrong event',
+    not_inside: 'not checked in',
+    too_late: 'too late',
+    bad_code: 'forged',
+    unknown_clerk: 'unknown clerk',
+  },
+  duplicate: 'repeat of an earlier request',
+  more: (n: number) => `and ${n} more`,
+  loading: '…',
+  failed: 'The log could not be read',
+  retry: 'Try again',
+};
+
+/** The phrases that describe a command and its result (renderer/features/commandText.ts). */
+export const commands = {
+  done: 'done',
+  sale: (sale: string) => `sale ${sale}`,
+  tickets: ticketCount,
+  numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
+  buy: (order: string) => `Buy ${order}`,
+  cancel: (request: string) => `Cancel ${request}`,
+  neverSold: 'never sold',
+  undone: (sale: string) => `sale ${sale} undone`,
+  freed: (numbers: string) => `${numbers} back in the pool`,
+  refund: (sale: string) => `Refund sale ${sale}`,
+  refundPart: (n: number, sale: string) => `Refund ${ticketCount(n)} of sale ${sale}`,
+  refunded: (numbers: string) => `${numbers} refunded`,
+  correctPayment: (sale: string) => `Correct the payment of sale ${sale}`,
+  printReceipt: (sale: string) => `Print the receipt of sale ${sale}`,
+  printTickets: (n: number, sale: string) => `Print ${ticketCount(n)} of sale ${sale}`,
+  original: 'original',
+  originals: 'originals',
+  copies: 'copies',
+  originalsAndCopies: (originals: number, copies: number) => `${originals} originals, ${copies} copies`,
+  printed: (what: string, sale: string) => `${what} of sale ${sale} printed`,
+  notPrinted: (what: string, sale: string) => `${what} of sale ${sale} not printed`,
+  scanKinds: { in: 'Check-in', out: 'Check-out', undo: 'Scan undone' },
+  scan: (kind: string, number: number, event: string, sale: string) => `${kind}: ticket ${number} of ${event}, sale ${sale}`,
+  hold: (what: string, name: string, until: string) => `Hold ${what} for ${name} until ${until}`,
+  held: (hold: string) => `hold ${hold}`,
+  release: (hold: string) => `Release hold ${hold}`,
+  lend: 'Take a reserve',
+  lent: (reserve: string, numbers: string) => `reserve ${reserve}: ${numbers}`,
+  nothingLent: 'nothing lent',
+  settle: (reserve: string) => `Settle reserve ${reserve}`,
+  import: 'Import from a ledger',
+  saleReported: (sale: string) => `sale ${sale} reported`,
+  salesReported: (n: number) => `${n === 0 ? 'no' : n} sales reported`,
+  writeOff: (reserve: string) => `Write off reserve ${reserve}`,
+  writeOffStolen: (reserve: string) => `Write off reserve ${reserve} as stolen`,
+  heldBack: (numbers: string) => `${numbers} out of sale`,
+  eventOpened: (event: string) => `Event ${event} opened`,
+  eventClosed: (event: string) => `Event ${event} closed`,
+  eventCancelled: (event: string) => `Event ${event} cancelled`,
+  eventCreated: (event: string, details: string) => `Event ${event} created: ${details}`,
+  eventChanged: (event: string, details: string) => `Event ${event} changed: ${details}`,
+  name: (name: string) => `name ${name}`,
+  starts: (time: string | null) => (time === null ? 'no date' : `starts ${time}`),
+  ends: (time: string | null) => (time === null ? 'ends after three hours' : `ends ${time}`),
+  salesEnd: (time: string | null) => (time === null ? 'on sale until it ends' : `sales end ${time}`),
+  quota: (n: number | null) => (n === null ? 'without a quota' : `at most ${n}`),
+  keep: (n: number) => (n === 0 ? 'no reserves' : `keep ${n} at each kiosk`),
+  reentry: (allowed: boolean) => (allowed ? 're-entry allowed' : 'no re-entry'),
+  clerkAdded: (clerk: string, details: string) => `Clerk ${clerk} added: ${details}`,
+  clerkChanged: (clerk: string, details: string) => `Clerk ${clerk} changed: ${details}`,
+  permissions: (list: string) => (list === '' ? 'no permissions' : `permissions: ${list}`),
+  newPin: 'new PIN',
+  active: (active: boolean) => (active ? 'can sign in again' : 'can no longer sign in'),
+  shiftOpened: (amount: string) => `Shift opened with ${amount}`,
+  shiftClosed: (shift: number) => `Shift ${shift} closed`,
+  paidIn: (amount: string, reason: string) => `${amount} paid in (${reason})`,
+  paidOut: (amount: string, reason: string) => `${amount} paid out (${reason})`,
+};
+
+export const commandConsole = {
+  title: 'Console',
+  prompt: 'Command',
+  run: 'Run',
+  running: '…',
+  hint: 'The same commands and answers as the command-line client. Type help for a list; press the up arrow for earlier commands.',
+};
