@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { messageSchema } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
-import { messageSchema } from '../../shared/log/messages';
 import { malformed, SAMPLES } from './messages';
 import { fuzz, openSite } from './run';
 

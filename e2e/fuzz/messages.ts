@@ -1,5 +1,5 @@
+import { type Message, messageSchema } from '../../main/log/messages';
 import type { Random } from '../../main/simulator/random';
-import { type Message, messageSchema } from '../../shared/log/messages';
 import { LOCALITY } from '../../shared/testing/locality';
 
 /** Generates invalid protocol messages. */

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Connection } from '../../main/client/connection';
+import type { Hello } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
 import type { Response } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { PROTOCOL_VERSION } from '../../shared/constants';
-import type { Hello } from '../../shared/log/messages';
 import { Site } from '../harness/site';
 import { ATTACKS } from './attacks';
 import { KioskLink, type LinkOptions } from './link';

@@ -1,4 +1,6 @@
 import path from 'node:path';
+import type { AppliedEntry } from '../../main/log/appliedEntry';
+import type { Founding, Value } from '../../main/log/values';
 import { highWaterMarkFolder } from '../../main/site/folders';
 import { loadSite } from '../../main/site/load';
 import { Store } from '../../main/storage';
@@ -6,8 +8,6 @@ import { Tickets } from '../../main/tickets';
 import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { pickLocality } from '../../shared/domain/site';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { Founding, Value } from '../../shared/log/values';
 import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */

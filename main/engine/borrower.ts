@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import { RESERVES_VERSION } from '../../shared/constants';
 import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
-import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import { reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';

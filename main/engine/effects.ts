@@ -1,13 +1,13 @@
 import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { Message } from '../../shared/log/messages';
-import type { Snapshot } from '../../shared/log/snapshot';
-import type { Command } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { JournalRecord } from '../log/journal';
+import type { Message } from '../log/messages';
+import type { Snapshot } from '../log/snapshot';
 import type { Input, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 

@@ -1,8 +1,8 @@
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/domain/reserves';
-import type { Command } from '../../shared/log/values';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';
 import type { Event } from './effects';

@@ -1,6 +1,6 @@
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { LedgerRecord } from '../../shared/domain/reserves';
-import type { Command } from '../../shared/log/values';
 import type { Ledger } from '../tickets';
 import type { ReserveDeps } from './reserveDeps';
 

@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
 import type { Reserve } from '../../shared/domain/reserves';
-import type { Command } from '../../shared/log/values';
 import type { Millis } from '../paxos';
 import type { Ledger, Recalling } from '../tickets';
 import type { ReserveDeps } from './reserveDeps';

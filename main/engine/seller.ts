@@ -1,8 +1,8 @@
+import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
-import type { Command } from '../../shared/log/values';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';
 import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
 import type { LedgerWriter } from './ledgerWriter';

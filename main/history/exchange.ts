@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import type { Message } from '../../shared/log/messages';
+import type { Message } from '../log/messages';
 import { Pace } from '../paxos';
 import type { History } from './history';
 

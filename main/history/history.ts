@@ -1,9 +1,9 @@
 import type { LogEntryView } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { Message } from '../../shared/log/messages';
-import { commandsIn } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { Message } from '../log/messages';
+import { commandsIn } from '../log/values';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';

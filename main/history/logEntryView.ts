@@ -1,10 +1,10 @@
 import type { CommandView } from '../../shared/api/actions';
 import type { CommandResult, LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import { formatBallot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
 import { ALPHA } from '../../shared/constants';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { Command } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
 
 /** A log entry for `show` and the window. It has no PINs. */
 export function logEntryView(entry: AppliedEntry): LogEntryView {

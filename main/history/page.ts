@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { CommandResult } from '../../shared/api/responses';
 import { ballotSchema, slotSchema } from '../../shared/ballot';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { Message } from '../../shared/log/messages';
-import { valueSchema } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { Message } from '../log/messages';
+import { valueSchema } from '../log/values';
 
 const entrySchema = z.strictObject({
   slot: slotSchema,

@@ -3,10 +3,10 @@ import { SAMPLES } from '../../e2e/fuzz/messages';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { ALPHA, COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { commandsIn } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
 import { type Effect, Engine, type Event, type Stop, TICK_MS } from '../engine';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { commandsIn } from '../log/values';
 import { Tickets } from '../tickets';
 import { Driver, type DriverDeps } from './driver';
 

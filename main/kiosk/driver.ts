@@ -1,8 +1,8 @@
+import type { Command } from '../../shared/commands';
 import type { LedgerRecord } from '../../shared/domain/reserves';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { Snapshot } from '../../shared/log/snapshot';
-import type { Command } from '../../shared/log/values';
 import { type Effect, type Engine, type Event, TICK_MS } from '../engine';
+import type { JournalRecord } from '../log/journal';
+import type { Snapshot } from '../log/snapshot';
 import { CROWD, CROWD_MAX } from './timing';
 
 export interface DriverDeps {

@@ -6,7 +6,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
-import type { JournalRecord } from '../../shared/log/journal';
+import type { JournalRecord } from '../log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
 import { SNAPSHOT_COMMANDS } from './timing';

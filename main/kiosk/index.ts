@@ -1,10 +1,10 @@
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskService, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { HeldBack } from '../../shared/commands/recover';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
 import { appError, describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import type { HeldBack } from '../../shared/log/values';
 import { TimeoutError, withTimeout } from '../../shared/timeout';
 import { APP_VERSION } from '../../shared/version';
 import { type Endpoint, startEndpoint } from '../client/endpoint';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LogStatus } from '../../shared/log/messages';
+import type { LogStatus } from '../log/messages';
 import { OtherLogs, type OwnLog } from './otherLogs';
 import { HELD_BACK_MS, JUST_OPENED_MS } from './timing';
 

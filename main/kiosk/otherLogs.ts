@@ -1,6 +1,6 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { LogStatus } from '../../shared/log/messages';
+import type { LogStatus } from '../log/messages';
 import { HELD_BACK_MS, JUST_OPENED_MS } from './timing';
 
 /** When a log was in use, by the monotonic clock. */

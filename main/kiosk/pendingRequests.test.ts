@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { messageFields } from '../../shared/i18n/messages';
-import type { Command } from '../../shared/log/values';
 import { PendingRequests } from './pendingRequests';
 
 const SOLD: CommandResult = {

@@ -1,9 +1,9 @@
 import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { RequestId } from '../../shared/commands/fields';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { Command } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { NO_MAJORITY_MS } from './timing';
 
 /** The outcome of a request for its client. */

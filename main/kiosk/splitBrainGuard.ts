@@ -1,10 +1,10 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { LogStatus } from '../../shared/log/messages';
-import { commandsIn } from '../../shared/log/values';
 import type { Engine } from '../engine';
 import type { History } from '../history/history';
+import type { JournalRecord } from '../log/journal';
+import type { LogStatus } from '../log/messages';
+import { commandsIn } from '../log/values';
 import { isOtherLog } from '../mesh/linkRefusal';
 import type { Identity } from '../paxos';
 import type { FenceKind } from '../storage';

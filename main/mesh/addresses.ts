@@ -1,7 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
-import type { Hello } from '../../shared/log/messages';
-import type { Command, Member, Value } from '../../shared/log/values';
+import type { Hello } from '../log/messages';
+import type { Member, Value } from '../log/values';
 import type { PeerAddress } from './index';
 
 interface Known extends PeerAddress {

@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { certificateName } from '../../shared/domain/site';
-import { type Hello, helloSchema } from '../../shared/log/messages';
+import { type Hello, helloSchema } from '../log/messages';
 import type { LinkRefusal } from './options';
 import { quote } from './refusals';
 

@@ -2,7 +2,7 @@ import net from 'node:net';
 import { Transform } from 'node:stream';
 import { expect } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
-import type { Hello, Message } from '../../shared/log/messages';
+import type { Hello, Message } from '../log/messages';
 import { createAuthority, createKioskCertificate } from '../site/authority';
 import { type LinkRefusal, Mesh, type PeerAddress, type TlsFiles } from './index';
 

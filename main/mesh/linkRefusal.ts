@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { Hello, LogStatus } from '../../shared/log/messages';
+import type { Hello, LogStatus } from '../log/messages';
 import type { LinkRefusal } from './index';
 
 /**

@@ -1,14 +1,15 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { Hello, Message } from '../../shared/log/messages';
-import type { Command, Value } from '../../shared/log/values';
 import { APP_VERSION } from '../../shared/version';
 import type { Engine, Event } from '../engine';
 import type { Fences } from '../kiosk/fences';
 import type { SplitBrainGuard } from '../kiosk/splitBrainGuard';
 import { ALIVE_MS, NEARBY_AFTER_MS } from '../kiosk/timing';
+import type { Hello, Message } from '../log/messages';
+import type { Value } from '../log/values';
 import { type Bundle, readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import { ChosenPrinters } from '../status/chosenPrinters';

@@ -3,7 +3,7 @@ import net, { type AddressInfo, type Socket as TcpSocket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import type { Hello } from '../../shared/log/messages';
+import type { Hello } from '../log/messages';
 import { admit } from './admission';
 import { ConnectionLimiter } from './connectionLimiter';
 import type { LinkPorts, MeshOptions, TlsFiles } from './options';

@@ -2,7 +2,7 @@ import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
-import type { Message } from '../../shared/log/messages';
+import type { Message } from '../log/messages';
 import { at, makeBundles, request, type Station, Workshop } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
 import { HIGHER_WAITS_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';

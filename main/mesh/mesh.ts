@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { describeIssue } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { type Hello, logStatusSchema, type Message, messageSchema } from '../../shared/log/messages';
+import { type Hello, logStatusSchema, type Message, messageSchema } from '../log/messages';
 import { Dialer } from './dialer';
 import { Listener } from './listener';
 import { Names } from './names';

@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { Hello, LogStatus, Message } from '../../shared/log/messages';
+import type { Hello, LogStatus, Message } from '../log/messages';
 
 /** Where a kiosk listens. The id is its identity; the address may change. */
 export interface PeerAddress {

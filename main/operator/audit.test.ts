@@ -5,7 +5,7 @@ import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { canonicalJson } from '../../shared/hash';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { audit, reportText, runAudit } from './audit';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
 import { APP_VERSION } from '../../shared/version';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { fromCaller } from '../site/folders';
 import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';

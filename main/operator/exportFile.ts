@@ -6,7 +6,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { Proof } from './proof';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { REPORTED_MAX, type ReserveSale } from '../../shared/domain/reserves';
-import type { Value } from '../../shared/log/values';
+import type { Value } from '../log/values';
 import { type Result, refused } from '../site/load';
 import { LEDGER, readLedger } from '../storage/ledgerFile';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';

@@ -6,9 +6,9 @@ import { heldIn } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { valueSchema } from '../../shared/log/values';
 import { logEntryView } from '../history/logEntryView';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { valueSchema } from '../log/values';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
 import { planImports, unreportedIn } from './offlineSales';
 

@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import type { Ballot } from '../../shared/ballot';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import { commandsIn, type Member, type Recovery, type Value } from '../../shared/log/values';
 import { recoveryAfter } from '../kiosk/splitBrainGuard';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { fromCaller, highWaterMarkFolder } from '../site/folders';
 import type { Output } from '../site/program';
 import { ownCommand } from '../site/remedies';

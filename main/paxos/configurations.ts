@@ -1,5 +1,5 @@
 import { invariant } from '../../shared/invariant';
-import { governsFrom, type MembershipEntry } from '../../shared/log/snapshot';
+import { governsFrom, type MembershipEntry } from '../log/snapshot';
 import type { Identity } from './inputs';
 import { isMember, voterKey } from './quorum';
 import type { KioskId, Member, Slot } from './types';

@@ -1,9 +1,9 @@
 import type { FoundingWait } from '../../shared/api/service';
 import type { ChangeCommand } from '../../shared/commands/change';
+import type { HeldBack } from '../../shared/commands/recover';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { HeldBack } from '../../shared/log/values';
+import type { JournalRecord } from '../log/journal';
 import type { Remembered } from './durable';
 import type { LogStart } from './log';
 import type { Ballot, Command, Incarnation, KioskId, Member, Message, RequestId, Role, Slot, Snapshot, Value } from './types';

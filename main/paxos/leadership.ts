@@ -1,7 +1,7 @@
 import { compareBallots, sameBallot } from '../../shared/ballot';
 import { ALPHA } from '../../shared/constants';
 import { invariant } from '../../shared/invariant';
-import { commandsIn, NO_OP } from '../../shared/log/values';
+import { commandsIn, NO_OP } from '../log/values';
 import type { Configuration } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';

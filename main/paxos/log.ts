@@ -1,7 +1,7 @@
 import { sameBallot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import { type MembershipEntry, toMembershipEntry } from '../../shared/log/snapshot';
+import { type MembershipEntry, toMembershipEntry } from '../log/snapshot';
 import { Configurations } from './configurations';
 import type { Ballot, Entry, Slot, Value } from './types';
 

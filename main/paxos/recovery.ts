@@ -1,5 +1,6 @@
+import type { HeldBack } from '../../shared/commands/recover';
 import { invariant } from '../../shared/invariant';
-import { commandsIn, type HeldBack, NO_OP, type Recovery, type Value } from '../../shared/log/values';
+import { commandsIn, NO_OP, type Recovery, type Value } from '../log/values';
 import type { Core } from './core';
 import { sameIdentity } from './quorum';
 import type { Slot } from './types';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { PAGE_BYTES } from '../../shared/constants';
-import type { Command } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
 import { cancelledBy } from '../tickets';
 import { type Input, type Peer, Replica, type ReplicaConfig } from './index';

@@ -1,9 +1,9 @@
 import { compareBallots, sameBallot } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import type { PersistedState } from '../../shared/log/journal';
-import type { MembershipEntry } from '../../shared/log/snapshot';
-import { commandsIn } from '../../shared/log/values';
+import type { PersistedState } from '../log/journal';
+import type { MembershipEntry } from '../log/snapshot';
+import { commandsIn } from '../log/values';
 import { Acceptor } from './acceptor';
 import { Agreement } from './agreement';
 import { Founding } from './bootstrap';

@@ -1,4 +1,4 @@
-import { commandsIn } from '../../shared/log/values';
+import { commandsIn } from '../log/values';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';

@@ -1,4 +1,4 @@
-import { SNAPSHOT_PART_BYTES } from '../../shared/log/snapshot';
+import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Identity, Millis } from './inputs';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
+import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
-import type { Command } from '../../shared/log/values';
 import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DELAYED_MS } from '../../shared/api/actions';
 import type { Reason, Response } from '../../shared/api/responses';
-import type { Command } from '../../shared/log/values';
+import type { Command } from '../../shared/commands';
 import { Actions, RETRY_MS, type Resubmit } from './actions';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };

@@ -4,13 +4,13 @@ import { isChanging, type Operation, type Request } from '../../shared/api/reque
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { Approval, SessionView, SignIn } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { findDefinition } from '../../shared/commands';
 import type { Needed } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
-import type { Command } from '../../shared/log/values';
 import type { Tickets } from '../tickets';
 import { isPin, PinGate } from './pins';
 

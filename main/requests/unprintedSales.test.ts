@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Command } from '../../shared/log/values';
+import type { Command } from '../../shared/commands';
 import { Tickets } from '../tickets';
 import { batch, buy, event, founding } from '../tickets/fixtures';
 import { LISTED_MAX, UnprintedSales } from './unprintedSales';

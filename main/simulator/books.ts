@@ -1,4 +1,5 @@
 import type { CommandResult, SoldItem } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { EventAction } from '../../shared/commands/event';
@@ -7,7 +8,6 @@ import type { HoldCommand, HoldResult } from '../../shared/commands/hold';
 import type { PaymentResult } from '../../shared/commands/payment';
 import type { VoidCommand, VoidResult } from '../../shared/commands/void';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
-import type { Command } from '../../shared/log/values';
 import { demand } from './violation';
 
 interface SoldSale {

@@ -1,12 +1,13 @@
 import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { ALPHA } from '../../shared/constants';
 import { canonicalJson } from '../../shared/hash';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { Message } from '../../shared/log/messages';
-import type { Snapshot } from '../../shared/log/snapshot';
-import { type Command, commandsIn, type Member } from '../../shared/log/values';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { JournalRecord } from '../log/journal';
+import type { Message } from '../log/messages';
+import type { Snapshot } from '../log/snapshot';
+import { commandsIn, type Member } from '../log/values';
 import type { Committed } from '../paxos';
 import { Books } from './books';
 import type { SimulatedKiosk } from './kiosk';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageSchema } from '../../shared/log/messages';
+import { messageSchema } from '../log/messages';
 import { BranchCoverage } from './coverage';
 import { Random } from './random';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import type { JournalRecord } from '../../shared/log/journal';
 import type { EngineRules } from '../engine';
+import type { JournalRecord } from '../log/journal';
 import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
 import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage } from './scenarios/bench';

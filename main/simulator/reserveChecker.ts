@@ -1,10 +1,11 @@
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { LendCommand, LendResult } from '../../shared/commands/lend';
 import type { Report } from '../../shared/commands/settle';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
-import type { Message } from '../../shared/log/messages';
-import { type Command, commandsIn } from '../../shared/log/values';
+import type { Message } from '../log/messages';
+import { commandsIn } from '../log/values';
 import type { Tickets } from '../tickets';
 import { type Books, ticketNames } from './books';
 import type { SimulatedKiosk } from './kiosk';

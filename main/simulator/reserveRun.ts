@@ -1,5 +1,5 @@
 import { MAX_KEEP, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { commandsIn } from '../../shared/log/values';
+import { commandsIn } from '../log/values';
 import { Ledger, numbersIn } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';

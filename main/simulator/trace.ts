@@ -1,5 +1,5 @@
 import { formatBallot } from '../../shared/ballot';
-import type { Message } from '../../shared/log/messages';
+import type { Message } from '../log/messages';
 
 /** A short description of a message, for traces. */
 export function describeMessage(message: Message): string {

@@ -1,6 +1,6 @@
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskId } from '../../shared/ballot';
-import type { Message } from '../../shared/log/messages';
+import type { Message } from '../log/messages';
 
 export interface ChosenPrintersDeps {
   readonly self: KioskId;

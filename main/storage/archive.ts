@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
 import { asciiJson, encodeLines, lineBytes, scan, writeLine } from './line';

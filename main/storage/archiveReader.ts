@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
+import type { AppliedEntry } from '../log/appliedEntry';
 import { ARCHIVE_FOLDER, OPEN_NAME, SEALED_NAME } from './archive';
 import { readWhole } from './files';
 import { scan } from './line';

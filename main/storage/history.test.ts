@@ -2,9 +2,9 @@ import { mkdtemp, readdir, readFile, rm, truncate, writeFile } from 'node:fs/pro
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AppliedEntry } from '../../shared/log/appliedEntry';
-import type { JournalRecord } from '../../shared/log/journal';
-import type { Snapshot, SnapshotPart } from '../../shared/log/snapshot';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { JournalRecord } from '../log/journal';
+import type { Snapshot, SnapshotPart } from '../log/snapshot';
 import { Store, type StoreOptions } from './index';
 
 let root: string;

@@ -11,8 +11,8 @@ import {
   sameBallot,
   ZERO_BALLOT,
 } from '../../shared/ballot';
-import { type JournalRecord, journalRecordSchema } from '../../shared/log/journal';
-import { foundingSchema } from '../../shared/log/values';
+import { type JournalRecord, journalRecordSchema } from '../log/journal';
+import { foundingSchema } from '../log/values';
 import { type DataFile, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
 import { cutAside, syncFolder } from './files';

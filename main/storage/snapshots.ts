@@ -3,7 +3,7 @@ import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import { localized } from '../../shared/i18n/messages';
-import { SNAPSHOT_PART_BYTES, SNAPSHOT_PART_KINDS, type Snapshot, type SnapshotPart } from '../../shared/log/snapshot';
+import { SNAPSHOT_PART_BYTES, SNAPSHOT_PART_KINDS, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { newer, StorageError } from './errors';
 import { FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';

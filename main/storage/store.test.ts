@@ -4,8 +4,8 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, truncate, writ
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { JournalRecord } from '../../shared/log/journal';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
+import type { JournalRecord } from '../log/journal';
 import { StorageError, Store, type StoreOptions } from './index';
 import { scan } from './line';
 import { lockAddress } from './lock';

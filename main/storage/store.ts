@@ -5,9 +5,9 @@ import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT }
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import type { JournalRecord, PersistedState } from '../../shared/log/journal';
-import type { Snapshot } from '../../shared/log/snapshot';
-import { commandsIn } from '../../shared/log/values';
+import type { JournalRecord, PersistedState } from '../log/journal';
+import type { Snapshot } from '../log/snapshot';
+import { commandsIn } from '../log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { GateAction } from '../../shared/commands/admit';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
@@ -8,7 +9,6 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/gate';
 import type { Payment } from '../../shared/domain/payment';
-import type { Command } from '../../shared/log/values';
 import { batch, buy, event, founding } from './fixtures';
 import { Tickets } from './index';
 

@@ -1,8 +1,9 @@
+import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec } from '../../shared/domain/site';
-import type { Command, Founding, Value } from '../../shared/log/values';
 import { LOCALITY } from '../../shared/testing/locality';
+import type { Founding, Value } from '../log/values';
 
 /** A pool with two categories, adult (12.00) and child (5.00). */
 export function event(id: string, capacity: number): EventSpec {

@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import { canonicalJson, hashText } from '../../shared/hash';
-import type { Value } from '../../shared/log/values';
+import type { Value } from '../log/values';
 
 /** The text that the chain of hashes starts from. */
 export const FIRST_HASH = hashText('quorum-kiosk');

@@ -12,7 +12,7 @@ import {
   type SnapshotPart,
   type SnapshotPartKind,
   snapshotHeadSchema,
-} from '../../shared/log/snapshot';
+} from '../log/snapshot';
 import type { PoolState } from './pool';
 
 /** Version of the commands, unless the log says otherwise. */

@@ -1,5 +1,6 @@
 import type { CommandResult } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
+import type { Command } from '../../shared/commands';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
 import type { ConfirmCommand } from '../../shared/commands/confirm';
 import type { RequestId } from '../../shared/commands/fields';
@@ -7,7 +8,6 @@ import type { PrintCommand } from '../../shared/commands/print';
 import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import type { Command } from '../../shared/log/values';
 import { paymentFor, resolveOrder } from './commands/buy';
 import { confirm } from './commands/confirm';
 import type { State } from './commands/handler';

@@ -1,6 +1,6 @@
 import type { Hold } from '../../shared/commands/fields';
+import type { HeldBack } from '../../shared/commands/recover';
 import { byDate } from '../../shared/domain/eventTimes';
-import type { HeldBack } from '../../shared/log/values';
 import type { Pool } from './pool';
 
 /** The events of the site, in the order they were added. None is ever removed, because old sales name them. */

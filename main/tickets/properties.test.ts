@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CommandResult, SoldItem } from '../../shared/api/responses';
+import { type Command, commandSchema } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { Gate } from '../../shared/domain/gate';
 import type { EventSpec } from '../../shared/domain/site';
-import { type Command, commandSchema, NO_OP, type Value, valueSchema } from '../../shared/log/values';
+import { NO_OP, type Value, valueSchema } from '../log/values';
 import { batch, event, founding } from './fixtures';
 import { Tickets } from './index';
 

@@ -1,7 +1,7 @@
 import type { AppliedReason, CommandResult } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
-import type { Command } from '../../shared/log/values';
 import type { Pool } from './pool';
 import { type Sale, saleId } from './sales';
 

@@ -1,10 +1,10 @@
 import type { CommandResult } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import type { Command } from '../../shared/log/values';
 import { findHandler } from './commands';
 import { cancelledBuy, reused, withdrawn } from './refusals';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';

@@ -1,6 +1,6 @@
 import type { Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { SNAPSHOT_PART_BYTES } from '../../shared/log/snapshot';
+import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 
 /** Bytes of the length at the start of each row. */
 const LENGTH_BYTES = 2;

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { Command } from '../../shared/commands';
 import type { EventAction } from '../../shared/commands/event';
-import type { Command } from '../../shared/log/values';
 import { buy, event, founding } from './fixtures';
 import { Tickets } from './tickets';
 

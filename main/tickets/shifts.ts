@@ -1,12 +1,12 @@
 import type { CommandResult, Counted } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
 import type { ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
 import type { Takings } from '../../shared/domain/takings';
 import { messageFields } from '../../shared/i18n/messages';
-import type { OpenShift } from '../../shared/log/snapshot';
-import type { Command } from '../../shared/log/values';
+import type { OpenShift } from '../log/snapshot';
 import { refused } from './refusals';
 import { RowReader, Rows, RowWriter } from './rows';
 

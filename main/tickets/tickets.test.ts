@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../shared/api/responses';
-import { findLoggedDefinition } from '../../shared/commands';
+import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import { ALPHA } from '../../shared/constants';
 import { InvariantError } from '../../shared/invariant';
-import { type Command, commandSchema, NO_OP, type Value } from '../../shared/log/values';
+import { NO_OP, type Value } from '../log/values';
 import { batch, buy, change, event, founding } from './fixtures';
 import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 

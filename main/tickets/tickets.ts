@@ -1,14 +1,15 @@
 import type { CommandResult, EventState } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { Locality } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
-import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../../shared/log/snapshot';
-import type { Command, ConfigurationEntry, Founding, Value } from '../../shared/log/values';
+import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
+import type { ConfigurationEntry, Founding, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
 import { findHandler } from './commands';

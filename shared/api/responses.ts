@@ -1,8 +1,9 @@
 import type { KioskId, Slot } from '../ballot';
-import type { GoodResult, OkResponse } from '../commands';
+import type { Command, GoodResult, OkResponse } from '../commands';
 import type { EventAction } from '../commands/event';
 import type { Hold, RequestId } from '../commands/fields';
 import type { HoldAction } from '../commands/hold';
+import type { HeldBack } from '../commands/recover';
 import type { ReportedSale } from '../commands/settle';
 import type { ShiftAction } from '../commands/shift';
 import type { Permission } from '../constants';
@@ -10,7 +11,6 @@ import type { Paid } from '../domain/payment';
 import type { Note, Numbers } from '../domain/reserves';
 import type { CategorySpec, EventSpec } from '../domain/site';
 import type { LocalizedMessage } from '../i18n/messages';
-import type { Command, HeldBack, Value } from '../log/values';
 
 /** Why an applied command was refused. This is final, and the same at every kiosk. */
 export type AppliedReason =
@@ -230,7 +230,7 @@ export interface LoggedCommand {
 export interface LogEntryView {
   readonly slot: Slot;
   readonly ballot: string;
-  readonly kind: Value['kind'];
+  readonly kind: 'founding' | 'batch' | 'configuration' | 'recovery' | 'version' | 'no-op';
   readonly commands: readonly LoggedCommand[];
   readonly members?: readonly KioskId[];
   readonly events?: readonly { readonly id: string; readonly capacity: number }[];

@@ -1,8 +1,8 @@
 import type { KioskId, Slot } from '../ballot';
+import type { Command } from '../commands';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
 import type { FoundingWait, LocalizedMessage, NotSelling } from '../i18n/messages';
-import type { Command } from '../log/values';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
 import type { EventState, LogEntryView, ProgressResponse, Response, Role, SoldItem } from './responses';

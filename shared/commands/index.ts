@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { addKiosk } from './addKiosk';
 import { admit } from './admit';
 import { buy } from './buy';
@@ -55,6 +56,11 @@ export const COMMANDS = [
 ] as const;
 /** The commands that are written to the log. */
 export const LOGGED_COMMANDS = [...COMMANDS.filter((definition) => 'command' in definition), lend, settle];
+
+const [first, ...others] = LOGGED_COMMANDS.map(({ command }) => command);
+export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
+/** A client's request in the log. */
+export type Command = z.infer<typeof commandSchema>;
 
 type Known = (typeof COMMANDS)[number];
 type KnownLogged = (typeof LOGGED_COMMANDS)[number];

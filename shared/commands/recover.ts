@@ -18,6 +18,13 @@ const request = z.strictObject({
   nothingSince: z.literal(true).optional(),
 });
 
+/**
+ * Tickets that may have been sold in the lost part of the log: all free numbers up to `upTo`, in the order of selling. They are not
+ * sold again.
+ */
+export const heldBackSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
+export type HeldBack = z.infer<typeof heldBackSchema>;
+
 export type RecoverRequest = z.infer<typeof request>;
 export interface RecoverResponse {
   readonly ok: true;

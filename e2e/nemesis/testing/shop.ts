@@ -1,8 +1,9 @@
+import type { Member, Value } from '../../../main/log/values';
 import { Tickets } from '../../../main/tickets';
 import type { CommandResult, LogEntryView, LoggedCommand, Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import { ALPHA } from '../../../shared/constants';
 import type { EventSpec } from '../../../shared/domain/site';
-import type { Command, Member, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
 import type { CommandCall, Shown } from '../history';
 import type { Dump } from '../logs';

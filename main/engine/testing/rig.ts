@@ -1,5 +1,5 @@
+import { type Command, commandSchema } from '../../../shared/commands';
 import type { LedgerRecord } from '../../../shared/domain/reserves';
-import { type Command, commandSchema } from '../../../shared/log/values';
 import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, Event } from '../effects';

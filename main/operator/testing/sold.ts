@@ -1,8 +1,9 @@
+import type { Command } from '../../../shared/commands';
 import { RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
-import type { AppliedEntry } from '../../../shared/log/appliedEntry';
-import type { Command, Founding, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
+import type { AppliedEntry } from '../../log/appliedEntry';
+import type { Founding, Value } from '../../log/values';
 import { highWaterMarkFolder } from '../../site/folders';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';

@@ -1,9 +1,10 @@
 import type { KioskView, SaleView } from '../../../shared/api/service';
+import type { Command } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
+import type { HeldBack } from '../../../shared/commands/recover';
 import type { CodeCheck } from '../../../shared/domain/codes';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
-import type { Command, HeldBack } from '../../../shared/log/values';
 import type { Escrow } from '../../engine';
 import type { History } from '../../history/history';
 import type { PendingRequests } from '../../kiosk/pendingRequests';

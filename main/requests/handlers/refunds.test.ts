@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../../shared/commands/output';
-import type { Command } from '../../../shared/log/values';
 import { Tickets } from '../../tickets';
 import { batch, buy, event, founding } from '../../tickets/fixtures';
 import type { HandlerDeps } from './deps';

@@ -1,6 +1,6 @@
 import type { CommandResult, Refusal, Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../../shared/log/values';
 import type { Outcome } from '../../kiosk/pendingRequests';
 import type { HandlerDeps } from './deps';
 

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import type { Refusal, Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import { messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../../shared/log/values';
 import type { Outcome } from '../../kiosk/pendingRequests';
 import { HOUSEKEEPING_MS, NO_MAJORITY_MS } from '../../kiosk/timing';
 import type { HandlerDeps } from './deps';

@@ -1,10 +1,11 @@
 import { type Ballot, ZERO_BALLOT } from '../../../shared/ballot';
+import type { Command } from '../../../shared/commands';
 import { ALPHA, PAGE_BYTES } from '../../../shared/constants';
-import type { JournalRecord } from '../../../shared/log/journal';
-import type { Message, PeerStatus } from '../../../shared/log/messages';
-import type { Snapshot } from '../../../shared/log/snapshot';
-import type { Command, Member, Value } from '../../../shared/log/values';
 import { LOCALITY } from '../../../shared/testing/locality';
+import type { JournalRecord } from '../../log/journal';
+import type { Message, PeerStatus } from '../../log/messages';
+import type { Snapshot } from '../../log/snapshot';
+import type { Member, Value } from '../../log/values';
 import { type Input, type Peer, Replica, RULES, type Rules } from '../../paxos';
 import { cancelledBy } from '../../tickets';
 

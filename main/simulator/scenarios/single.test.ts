@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Ballot } from '../../../shared/ballot';
 import { ALPHA } from '../../../shared/constants';
-import type { JournalRecord } from '../../../shared/log/journal';
-import type { Message } from '../../../shared/log/messages';
-import { NO_OP, type Value } from '../../../shared/log/values';
+import type { JournalRecord } from '../../log/journal';
+import type { Message } from '../../log/messages';
+import { NO_OP, type Value } from '../../log/values';
 import { Bench, ballot, buy, countsStrangers, FIRST_LOG, FOUNDED, member, peer, sale } from './bench';
 
 /** Scenarios with one replica. The test sends it every message itself. */

@@ -1,9 +1,9 @@
+import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import { inCoins } from '../../../shared/domain/money';
 import type { Paid, Payment } from '../../../shared/domain/payment';
 import { computePaid, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknownHold } from '../refusals';
 import { countTickets, type NewSale, type SaleItem, saleResult } from '../sales';

@@ -1,9 +1,9 @@
 import type { CommandResult } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { RequestId } from '../../../shared/commands/fields';
 import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../../shared/log/values';
 import { notLive, refused } from '../refusals';
 import { placesLeft, type Sale, saleId, soldItems, totalPrice } from '../sales';
 import type { CommandHandler } from './handler';

@@ -1,4 +1,4 @@
-import type { Command } from '../../../shared/log/values';
+import type { Command } from '../../../shared/commands';
 import { admit } from './admit';
 import { buy } from './buy';
 import { cancel } from './cancel';

@@ -1,6 +1,6 @@
+import type { Command } from '../../../shared/commands';
 import type { Reserve } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../../shared/log/values';
 import type { Pool } from '../pool';
 import { type Refused, refused } from '../refusals';
 import { numbersIn } from '../reserves';

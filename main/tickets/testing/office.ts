@@ -1,6 +1,7 @@
+import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { ReserveSale } from '../../../shared/domain/reserves';
-import { commandSchema, type Value } from '../../../shared/log/values';
+import type { Value } from '../../log/values';
 import { batch, buy, event, founding } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';

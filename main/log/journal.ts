@@ -1,8 +1,9 @@
 import { z } from 'zod';
-import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../ballot';
-import type { LedgerRecord } from '../domain/reserves';
+import { type Ballot, ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { commandSchema } from '../../shared/commands';
+import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { Snapshot } from './snapshot';
-import { commandSchema, foundingSchema, valueSchema } from './values';
+import { foundingSchema, valueSchema } from './values';
 
 /** What a replica must not forget. Records are only appended. A restart computes the replica's state from them. */
 export const journalRecordSchema = z.discriminatedUnion('t', [

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { incarnationSchema, kioskIdSchema } from '../ballot';
-import { LOGGED_COMMANDS } from '../commands';
-import { change } from '../commands/change';
-import { MAX_CAPACITY } from '../constants';
-import { eventSchema, hostSchema, localitySchema, nameIdSchema, portSchema } from '../domain/site';
+import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
+import { type Command, commandSchema } from '../../shared/commands';
+import { change } from '../../shared/commands/change';
+import { heldBackSchema } from '../../shared/commands/recover';
+import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 
 /** A kiosk that votes. Its identity is kiosk and incarnation. */
 export const memberSchema = z.strictObject({
@@ -15,11 +15,6 @@ export const memberSchema = z.strictObject({
   priority: z.int().min(0).max(255),
 });
 export type Member = z.infer<typeof memberSchema>;
-
-const [first, ...others] = LOGGED_COMMANDS.map(({ command }) => command);
-export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
-/** A client's request in the log. */
-export type Command = z.infer<typeof commandSchema>;
 
 export const foundingSchema = z.strictObject({
   kind: z.literal('founding'),
@@ -49,13 +44,6 @@ const configurationSchema = z.strictObject({
   members: z.array(memberSchema).min(1).max(9),
 });
 export type ConfigurationEntry = z.infer<typeof configurationSchema>;
-
-/**
- * Tickets that may have been sold in the lost part of the log: all free numbers up to `upTo`, in the order of selling. They are not
- * sold again.
- */
-const heldBackSchema = z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(1).max(MAX_CAPACITY) })).max(200);
-export type HeldBack = z.infer<typeof heldBackSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */
 const recoverySchema = z.strictObject({

@@ -1,10 +1,11 @@
 import { z } from 'zod';
-import { PRINTER_STATES } from '../api/printing';
-import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../ballot';
-import { requestIdSchema } from '../commands/fields';
-import { PAGE_BYTES } from '../constants';
+import { PRINTER_STATES } from '../../shared/api/printing';
+import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { commandSchema } from '../../shared/commands';
+import { requestIdSchema } from '../../shared/commands/fields';
+import { PAGE_BYTES } from '../../shared/constants';
 import { SNAPSHOT_PART_BYTES, SNAPSHOT_PART_KINDS } from './snapshot';
-import { commandSchema, foundingSchema, valueSchema } from './values';
+import { foundingSchema, valueSchema } from './values';
 
 /** An accepted or chosen entry. */
 export const entrySchema = z.strictObject({ slot: slotSchema, ballot: ballotSchema, value: valueSchema });

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { kioskIdSchema, type Slot } from '../ballot';
-import { holdSchema } from '../commands/fields';
-import { ALPHA } from '../constants';
-import { clerkNameSchema, permissionsSchema, pinHashSchema } from '../domain/clerks';
-import { centsSchema } from '../domain/payment';
-import { reservesSchema } from '../domain/reserves';
-import { categorySchema, eventSchema, localitySchema, nameIdSchema } from '../domain/site';
+import { kioskIdSchema, type Slot } from '../../shared/ballot';
+import { holdSchema } from '../../shared/commands/fields';
+import { ALPHA } from '../../shared/constants';
+import { clerkNameSchema, permissionsSchema, pinHashSchema } from '../../shared/domain/clerks';
+import { centsSchema } from '../../shared/domain/payment';
+import { reservesSchema } from '../../shared/domain/reserves';
+import { categorySchema, eventSchema, localitySchema, nameIdSchema } from '../../shared/domain/site';
 import { type Member, memberSchema, type Value } from './values';
 
 /** Most bytes of a part. */
