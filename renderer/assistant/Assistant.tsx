@@ -11,14 +11,14 @@ import { FileStep } from './FileStep';
 import { OptionsStep } from './OptionsStep';
 
 /** Interval for checking for USB sticks and printers. */
-const LOOK_MS = 2_000;
+const POLL_MS = 2_000;
 
 const STEPS = ['file', 'code', 'options'] as const;
 
 /** Sets up this machine: the kiosk's file, its code, and some options. */
 export function Assistant() {
   const language = useLanguage();
-  const state = useQuery({ ...routeQuery('state'), refetchInterval: LOOK_MS }).data ?? null;
+  const state = useQuery({ ...routeQuery('state'), refetchInterval: POLL_MS }).data ?? null;
   const [file, setFile] = useState<FoundFile | null>(null);
   const [opened, setOpened] = useState<OpenedFile | null>(null);
   const step = opened !== null ? 'options' : file !== null ? 'code' : 'file';

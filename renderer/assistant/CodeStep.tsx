@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
+import { ErrorLine } from '../ui/errors';
 
 interface CodeStepProps {
   readonly file: FoundFile;
@@ -39,7 +39,7 @@ export function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
       <p id="assistant-code-hint" className="assistant-hint">
         {messages.assistant.codeHint}
       </p>
-      <FaultLine fault={error} className="assistant-error" />
+      <ErrorLine error={error} className="assistant-error" />
       <div className="assistant-actions">
         <button type="button" className="button" onClick={onBack}>
           {messages.assistant.back}

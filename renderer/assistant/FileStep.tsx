@@ -3,7 +3,7 @@ import { type DragEvent, useState } from 'react';
 import type { AssistantState, FoundFile } from '../../shared/api/assistant';
 import { call } from '../api/call';
 import { messages } from '../messages';
-import { errorToFault, type Fault, FaultLine } from '../ui/Fault';
+import { type DisplayError, ErrorLine, toDisplayError } from '../ui/errors';
 
 interface FileStepProps {
   readonly state: AssistantState | null;
@@ -12,11 +12,11 @@ interface FileStepProps {
 
 /** Asks for the kiosk's provisioning file: from a USB stick, by drag and drop, by a dialog, or as text. */
 export function FileStep({ state, onFile }: FileStepProps) {
-  const [error, setError] = useState<Fault | null>(null);
+  const [error, setError] = useState<DisplayError | null>(null);
   const [over, setOver] = useState(false);
   const take = (reply: Promise<FoundFile | null>) => {
     setError(null);
-    reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(errorToFault(why)));
+    reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(toDisplayError(why)));
   };
   const read = (text: string) => take(call('read', text));
   const drop = (event: DragEvent) => {
@@ -76,7 +76,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
           onPaste={(event) => read(event.clipboardData.getData('text'))}
         />
       </label>
-      <FaultLine fault={error} className="assistant-error" />
+      <ErrorLine error={error} className="assistant-error" />
     </section>
   );
 }

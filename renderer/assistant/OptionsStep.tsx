@@ -2,7 +2,7 @@ import { type FormEvent, useState } from 'react';
 import type { AssistantState, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { messages, useLanguage } from '../messages';
-import { FaultLine } from '../ui/Fault';
+import { ErrorLine } from '../ui/errors';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';
@@ -70,7 +70,7 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
         <input type="checkbox" checked={startAtLogin} onChange={(event) => setStartAtLogin(event.target.checked)} />
         <span>{messages.assistant.startAtLogin}</span>
       </label>
-      <FaultLine fault={install.error ?? test.error} className="assistant-error" />
+      <ErrorLine error={install.error ?? test.error} className="assistant-error" />
       <div className="assistant-actions">
         <button type="button" className="button" disabled={busy} onClick={onBack}>
           {messages.assistant.back}

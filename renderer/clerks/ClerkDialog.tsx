@@ -3,13 +3,13 @@ import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
-import { useAction } from '../api/useAction';
 import { makeSlug } from '../features/slug';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine } from '../ui/Fault';
-import { toast } from '../ui/Toast';
+import { ErrorLine } from '../ui/errors';
 
 interface ClerkDialogProps {
   /** Null for a new clerk. The caller keeps it up to date. */
@@ -27,7 +27,7 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const permissions = PERMISSIONS.filter((permission) => touched[permission] ?? current.includes(permission));
   const [pin, setPin] = useState('');
   const [active = clerk?.active ?? true, setActive] = useState<boolean>();
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
   const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
   const ready = name.trim() !== '' && pinReady && !busy;
 
@@ -81,7 +81,7 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
           </label>
         )}
       </form>
-      <FaultLine fault={fault} />
+      <ErrorLine error={error} />
       <DialogActions close={messages.events.cancel} onClose={onClose}>
         <button type="submit" form="clerk" className="button button-primary" disabled={!ready}>
           {messages.events.save}

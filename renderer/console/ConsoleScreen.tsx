@@ -4,7 +4,7 @@ import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/commands/commandLin
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { complete, type Vocabulary } from './completion';
-import { EMPTY_LINE, recalled, typedOn } from './consoleHistory';
+import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import type { ConsoleLog } from './useConsole';
 
 /** Takes the commands of the command-line client and shows the same answers. */
@@ -36,7 +36,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
     if (event.key === 'Tab' && !event.shiftKey && line.text.trim() !== '') {
       event.preventDefault();
       const completion = complete(line.text, buildVocabulary(view));
-      if (completion !== null) setLine(typedOn(line, completion.line));
+      if (completion !== null) setLine(editLine(line, completion.line));
       setChoices(completion?.choices ?? []);
       return;
     }
@@ -44,7 +44,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
     event.preventDefault();
     setChoices([]);
     setLine(
-      recalled(
+      recallLine(
         line,
         entries.map((entry) => entry.line),
         event.key === 'ArrowUp' ? 'back' : 'on',
@@ -79,7 +79,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           autoCapitalize="off"
           spellCheck={false}
           onChange={(change) => {
-            setLine(typedOn(line, change.target.value));
+            setLine(editLine(line, change.target.value));
             setChoices([]);
           }}
           onKeyDown={recall}

@@ -10,12 +10,12 @@ export interface ConsoleLine {
 export const EMPTY_LINE: ConsoleLine = { text: '', past: null, draft: '' };
 
 /** The line after typing. Changing an earlier command does not change the history. */
-export function typedOn(line: ConsoleLine, text: string): ConsoleLine {
+export function editLine(line: ConsoleLine, text: string): ConsoleLine {
   return { ...line, text, draft: line.past === null ? text : line.draft };
 }
 
 /** Moves to an earlier or later command. After the last one comes the unfinished new command. */
-export function recalled(line: ConsoleLine, earlier: readonly string[], step: 'back' | 'on'): ConsoleLine {
+export function recallLine(line: ConsoleLine, earlier: readonly string[], step: 'back' | 'on'): ConsoleLine {
   const at = line.past ?? earlier.length;
   const next = step === 'back' ? at - 1 : at + 1;
   if (next < 0 || next > earlier.length) return line;

@@ -1,8 +1,8 @@
 import { useCallback, useRef, useState } from 'react';
 import { call } from '../api/call';
-import { acknowledge } from '../api/useAction';
+import { acknowledge } from '../features/useAction';
 import { useEffect } from '../ui/effects';
-import { errorToFault } from '../ui/Fault';
+import { toDisplayError } from '../ui/errors';
 
 /** Most outputs on the screen. */
 const OUTPUTS_MAX = 200;
@@ -43,7 +43,7 @@ export function useConsole(visible: boolean): ConsoleLog {
         // Otherwise the outcome appears under Messages.
         if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
       },
-      (error: unknown) => end(errorToFault(error).words(), false),
+      (error: unknown) => end(toDisplayError(error).format(), false),
     );
   }, []);
   return { entries, run };

@@ -3,14 +3,14 @@ import { type FormEvent, useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { byDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/siteTime';
-import { useAction } from '../api/useAction';
+import { siteTime } from '../api/clock';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine, slip } from '../ui/Fault';
-import { decimalComma } from '../ui/format';
-import { toast } from '../ui/Toast';
+import { ErrorLine, inputError } from '../ui/errors';
+import { usesDecimalComma } from '../ui/format';
 import { CATEGORIES_MAX, type CategoryForm, type EventForm, newFormLike, type TIMES, toEventAction, toEventForm } from './eventForm';
 
 interface EventDialogProps {
@@ -27,18 +27,18 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const { timeZone, currency } = view.site;
   /** The fields that were edited. All others follow the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
-    event === null ? newFormLike(toEventForm(byDate(view.events, siteTime())[0] ?? null, view.site, decimalComma())) : {},
+    event === null ? newFormLike(toEventForm(byDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
   );
-  const saved = toEventForm(event, view.site, decimalComma());
+  const saved = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...saved, ...edits };
   const prices = JSON.stringify(saved.categories);
   /** The saved prices at the time when the manager began to edit them. */
   const [knownPrices, setKnownPrices] = useState(prices);
-  const { run, busy, fault, setFault, dialog } = useAction(onClose);
+  const { run, busy, error, setError, dialog } = useAction(onClose);
   const set = (part: Partial<EventForm>) => {
     if (edits.categories === undefined) setKnownPrices(prices);
     setEdits((old) => ({ ...old, ...part }));
-    setFault(null);
+    setError(null);
   };
   const setCategory = (key: number, part: Partial<CategoryForm>) =>
     set({ categories: form.categories.map((category) => (category.key === key ? { ...category, ...part } : category)) });
@@ -57,13 +57,13 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     );
     if (!result.ok) {
       const { mistake } = result;
-      return setFault(slip(() => messages.events.mistakes[mistake]));
+      return setError(inputError(() => messages.events.inputErrors[mistake]));
     }
     if (result.action === null) return onClose();
     // The prices are saved as one list, which would undo what another manager has changed meanwhile.
     if ('categories' in result.action && prices !== knownPrices) {
       setEdits(({ categories: _, ...others }) => others);
-      return setFault(slip(() => messages.events.pricesChanged));
+      return setError(inputError(() => messages.events.pricesChanged));
     }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
     onClose();
@@ -183,11 +183,11 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
         {event !== null && event.cancelled !== true && (
           <button type="button" className="button event-cancel" onClick={() => onCancel(event)}>
             <CalendarX aria-hidden="true" />
-            {messages.events.callOff}
+            {messages.events.cancelEvent}
           </button>
         )}
       </form>
-      <FaultLine fault={fault} />
+      <ErrorLine error={error} />
       <DialogActions close={messages.events.cancel} onClose={onClose}>
         <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
         <button type="submit" form="event" className="button button-primary" disabled={busy}>

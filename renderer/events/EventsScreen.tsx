@@ -5,14 +5,14 @@ import type { KioskView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
 import { byDate, eventPhase, isOver, type Phase } from '../../shared/domain/eventTimes';
 import { heldIn } from '../../shared/domain/holds';
-import { useAction } from '../api/useAction';
-import { useNow } from '../api/useNow';
+import { useNow } from '../api/clock';
 import { stockLevel } from '../features/stock';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { refusalFault } from '../ui/Fault';
-import { fullDate, money, number } from '../ui/format';
-import { toast } from '../ui/Toast';
+import { refusalError } from '../ui/errors';
+import { formatFullDate, formatMoney, formatNumber } from '../ui/format';
 import { EventDialog } from './EventDialog';
 
 const MS_PER_MINUTE = 60_000;
@@ -25,7 +25,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
   const now = useNow(MS_PER_MINUTE);
   const run = async (action: EventAction, done: string) => {
     const response = await change.run({ op: 'event', action });
-    if (response !== null) toast(response.ok ? done : refusalFault(response));
+    if (response !== null) toast(response.ok ? done : refusalError(response));
   };
   const events = byDate(view.events, now);
   const current = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
@@ -104,11 +104,11 @@ interface Ending {
 function EndingDialog({ ending: { kind, event }, onEnd, onClose }: { ending: Ending; onEnd: () => void; onClose: () => void }) {
   const closes = kind === 'close';
   return (
-    <Dialog title={closes ? messages.events.closeTitle(event.name) : messages.events.callOffTitle(event.name)} onClose={onClose}>
-      <p>{closes ? messages.events.closeText : messages.events.callOffText(event.sold)}</p>
+    <Dialog title={closes ? messages.events.closeTitle(event.name) : messages.events.cancelTitle(event.name)} onClose={onClose}>
+      <p>{closes ? messages.events.closeText : messages.events.cancelText(event.sold)}</p>
       <DialogActions close={closes ? messages.events.cancel : messages.events.keep} onClose={onClose}>
         <button type="button" className="button button-danger" onClick={onEnd}>
-          {closes ? messages.events.close : messages.events.callOff}
+          {closes ? messages.events.close : messages.events.cancelEvent}
         </button>
       </DialogActions>
     </Dialog>
@@ -134,25 +134,25 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
           {stock === 'plenty' || stock === 'closed' ? messages.events.phases[phase] : messages.events.stocks[stock]}
         </span>
       </header>
-      <p className="event-card-when">{event.starts === undefined ? messages.sell.open : fullDate(event.starts, site.timeZone)}</p>
+      <p className="event-card-when">{event.starts === undefined ? messages.sell.open : formatFullDate(event.starts, site.timeZone)}</p>
       <p className="event-card-count">
-        <strong>{messages.events.sold(number(event.sold), number(event.capacity))}</strong>
-        <span>{messages.events.left(number(event.remaining))}</span>
-        {event.holds !== undefined && <span>{messages.holds.count(number(heldIn(event)))}</span>}
-        {event.inside !== undefined && <span>{messages.gate.inside(number(event.inside))}</span>}
+        <strong>{messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}</strong>
+        <span>{messages.events.left(formatNumber(event.remaining))}</span>
+        {event.holds !== undefined && <span>{messages.holds.count(formatNumber(heldIn(event)))}</span>}
+        {event.inside !== undefined && <span>{messages.gate.inside(formatNumber(event.inside))}</span>}
       </p>
       <meter
         className="event-meter"
         min={0}
         max={event.capacity}
         value={event.sold}
-        aria-label={messages.events.sold(number(event.sold), number(event.capacity))}
+        aria-label={messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}
       />
       {event.keep ? <p className="hint">{messages.reserve.kept(event.keep)}</p> : null}
       <ul className="event-card-prices">
         {event.categories.map(({ id, name, price }) => (
           <li key={id} className="chip">
-            {name} <strong>{price === 0 ? messages.sell.free : money(price, site.currency)}</strong>
+            {name} <strong>{price === 0 ? messages.sell.free : formatMoney(price, site.currency)}</strong>
           </li>
         ))}
       </ul>

@@ -34,7 +34,7 @@ export interface CategoryForm {
   readonly quota: string;
 }
 
-export type FormMistake =
+export type FormError =
   'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
 export const CATEGORIES_MAX = 20;
 
@@ -87,7 +87,7 @@ export function newFormLike(other: EventForm): EventForm {
   };
 }
 
-export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormMistake };
+export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly mistake: FormError };
 
 /** The command for the log; null if nothing was changed. */
 export function toEventAction(

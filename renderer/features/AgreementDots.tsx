@@ -1,7 +1,7 @@
 import type { KioskOnScreen } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { messages } from '../messages';
-import { isMember, replicationState } from './standing';
+import { isMember, replicationState } from './members';
 
 interface AgreementDotsProps {
   readonly kiosks: readonly KioskOnScreen[];

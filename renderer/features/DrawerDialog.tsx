@@ -1,14 +1,14 @@
 import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { useAction } from '../api/useAction';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine } from '../ui/Fault';
-import { money } from '../ui/format';
-import { toast } from '../ui/Toast';
-import { NetworkDialog } from './NetworkDialog';
+import { ErrorLine } from '../ui/errors';
+import { formatMoney } from '../ui/format';
+import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
+import { toast } from './Toast';
+import { useAction } from './useAction';
 
 export type Step = 'open' | 'in' | 'out';
 
@@ -23,22 +23,22 @@ interface DrawerDialogProps {
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState(0);
   const [reason, setReason] = useState('');
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
   const moves = step !== 'open';
   const ready = !busy && (!moves || (cents > 0 && reason.trim() !== ''));
-  const words = messages.shift.steps[step];
+  const texts = messages.shift.steps[step];
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!ready) return;
     const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
     if (!(await run({ op: 'shift', action }))?.ok) return;
     onDone();
-    if (moves) toast(messages.shift.moved[step](money(cents, view.site.currency)));
+    if (moves) toast(messages.shift.moved[step](formatMoney(cents, view.site.currency)));
   };
-  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={words.title} onClose={onClose} />;
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.text}</p>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.text}</p>
       <form className="form form-beside" id="drawer" onSubmit={submit}>
         {moves && (
           <label className="field">
@@ -46,12 +46,12 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
             <input autoComplete="off" maxLength={200} value={reason} onChange={(typed) => setReason(typed.target.value)} />
           </label>
         )}
-        <AmountPad label={words.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
-        <FaultLine fault={fault} />
+        <AmountPad label={texts.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
+        <ErrorLine error={error} />
       </form>
       <DialogActions close={messages.shift.cancel} onClose={onClose}>
         <button type="submit" form="drawer" className="button button-primary" disabled={!ready}>
-          {words.done}
+          {texts.done}
         </button>
       </DialogActions>
       {dialog}

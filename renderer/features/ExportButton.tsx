@@ -2,8 +2,8 @@ import { FileDown, FileSpreadsheet, type LucideIcon } from 'lucide-react';
 import type { ExportQuery } from '../../shared/api/reports';
 import { call } from '../api/call';
 import { messages } from '../messages';
-import { errorToFault } from '../ui/Fault';
-import { toast } from '../ui/Toast';
+import { toDisplayError } from '../ui/errors';
+import { toast } from './Toast';
 
 /** Writes a CSV file to the export folder. */
 export function CsvButton({ what }: { what: ExportQuery }) {
@@ -19,7 +19,11 @@ export function PdfButton({ name }: { name: string }) {
 
 function ExportButton({ icon: Icon, label, save }: { icon: LucideIcon; label: string; save: () => Promise<void> }) {
   return (
-    <button type="button" className="button not-printed" onClick={() => void save().catch((error: unknown) => toast(errorToFault(error)))}>
+    <button
+      type="button"
+      className="button not-printed"
+      onClick={() => void save().catch((error: unknown) => toast(toDisplayError(error)))}
+    >
       <Icon aria-hidden="true" />
       {label}
     </button>

@@ -1,6 +1,6 @@
 import type { EventState } from '../../shared/api/responses';
 import { byDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/siteTime';
+import { siteTime } from '../api/clock';
 
 /** The value of the first option, which leaves nothing out. */
 export const ALL = '';

@@ -2,7 +2,7 @@ import { Printer } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
-import { logTime, money } from '../ui/format';
+import { formatMoney, formatTimestamp } from '../ui/format';
 import { saleText, soldText } from './orderText';
 
 interface UnprintedRowProps {
@@ -28,12 +28,12 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
       <div className="open-text">
         <strong>{soldText(items)}</strong>
         <span>
-          {saleText(sale.sale, items, tickets)} · {money(total, view.site.currency)}
+          {saleText(sale.sale, items, tickets)} · {formatMoney(total, view.site.currency)}
         </span>
-        {away && <span className="open-said">{messages.print.away}</span>}
-        {claimed && <span className="open-said">{messages.openSales.unfinished}</span>}
+        {away && <span className="open-warning">{messages.print.away}</span>}
+        {claimed && <span className="open-warning">{messages.openSales.unfinished}</span>}
         <span className="quiet">
-          {logTime(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.header.kiosk(sale.kiosk)}
+          {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.header.kiosk(sale.kiosk)}
         </span>
       </div>
       <div className="open-actions">

@@ -3,15 +3,15 @@ import type { KioskView, SaleView } from '../../shared/api/service';
 import { MAX_REASON_LETTERS } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
-import { useAction } from '../api/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine, messageToFault } from '../ui/Fault';
-import { money } from '../ui/format';
-import { toast } from '../ui/Toast';
-import { NetworkDialog } from './NetworkDialog';
+import { ErrorLine, messageError } from '../ui/errors';
+import { formatMoney } from '../ui/format';
+import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
 import { severalEvents } from './orderText';
+import { toast } from './Toast';
+import { useAction } from './useAction';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
@@ -26,8 +26,8 @@ interface VoidDialogProps {
   readonly onClose: () => void;
 }
 
-function paidBack(cash: number, card: number, currency: string): string {
-  if (cash > 0 && card > 0) return messages.payment.parts(money(cash, currency), money(card, currency));
+function refundMethodText(cash: number, card: number, currency: string): string {
+  if (cash > 0 && card > 0) return messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency));
   return messages.payment.kinds[card > 0 ? 'card' : 'cash'];
 }
 
@@ -35,8 +35,8 @@ function paidBack(cash: number, card: number, currency: string): string {
 export function refundedText(cash: number, card: number, currency: string): string {
   return [
     messages.voiding.done,
-    ...(cash > 0 ? [messages.voiding.giveBack(money(cash, currency))] : []),
-    ...(card > 0 ? [messages.result.backByCard(money(card, currency))] : []),
+    ...(cash > 0 ? [messages.voiding.giveBack(formatMoney(cash, currency))] : []),
+    ...(card > 0 ? [messages.result.backByCard(formatMoney(card, currency))] : []),
   ].join(' ');
 }
 
@@ -47,7 +47,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
   const [kept, setKept] = useState<ReadonlySet<string>>(
     () => new Set(only === undefined ? [] : tickets.filter(({ event }) => event !== only).map(({ key }) => key)),
   );
-  const { run, busy, fault, setFault, dialog } = useAction(onClose);
+  const { run, busy, error, setError, dialog } = useAction(onClose);
   const chosen = tickets.filter(({ key }) => !kept.has(key));
   const total = chosen.reduce((sum, { price }) => sum + price, 0);
   const left = tickets.reduce((sum, { price }) => sum + price, 0);
@@ -61,7 +61,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
     if (!ready || busy) return;
     setKnownTerms(terms);
     // The dialog follows the log, but the clerk may have counted out the old amount already.
-    if (terms !== knownTerms && fault?.code !== 'refund_changed') return setFault(messageToFault(localized('refund_changed', sale.sale)));
+    if (terms !== knownTerms && error?.code !== 'refund_changed') return setError(messageError(localized('refund_changed', sale.sale)));
     const response = await run({
       op: 'void',
       sale: sale.sale,
@@ -75,11 +75,12 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
     onClose();
     toast(refundedText(cash, card, view.site.currency));
   };
-  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.voiding.title(sale.sale)} onClose={onClose} />;
   return (
     <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <p>
-        {total > 0 && `${messages.voiding.refund(money(cash + card, view.site.currency), paidBack(cash, card, view.site.currency))} `}
+        {total > 0 &&
+          `${messages.voiding.refund(formatMoney(cash + card, view.site.currency), refundMethodText(cash, card, view.site.currency))} `}
         {used === 0 && messages.voiding.text}
       </p>
       {used > 0 && <p className="dialog-warning">{messages.voiding.used(used)}</p>}
@@ -100,7 +101,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
           <span>{messages.voiding.words}</span>
           <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
         </label>
-        <FaultLine fault={fault ?? (tickets.length === 0 && !busy ? messageToFault(localized('already_void', sale.sale)) : null)} />
+        <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </form>
       <DialogActions close={messages.voiding.keep} onClose={onClose}>
         <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>

@@ -5,7 +5,7 @@ import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
-import { fullDate, money } from '../ui/format';
+import { formatFullDate, formatMoney } from '../ui/format';
 import { orderText } from './orderText';
 
 /** How this site writes money, dates and names. */
@@ -129,8 +129,8 @@ function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string
 function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], terms: SiteTerms): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
-  const date = (time: string | null) => (time === null ? null : fullDate(time, terms.timeZone));
-  const priced = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : money(price, terms.currency)}`;
+  const date = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
+  const priced = (name: string, price: number) => `${name} ${price === 0 ? messages.sell.free : formatMoney(price, terms.currency)}`;
   const categoriesText = (categories: readonly CategorySpec[] = []) =>
     categories.map(({ name, price, quota }) => priced(name, price) + (quota === undefined ? '' : ` (${texts.quota(quota)})`)).join(', ');
   switch (action.kind) {
@@ -177,20 +177,20 @@ function clerkText({ kind, target, name, permissions, active, newPin }: Extract<
 function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { currency }: SiteTerms): string {
   switch (action.kind) {
     case 'open':
-      return messages.commands.shiftOpened(money(action.float, currency));
+      return messages.commands.shiftOpened(formatMoney(action.float, currency));
     case 'close':
       return messages.commands.shiftClosed(action.shift);
     case 'in':
-      return messages.commands.paidIn(money(action.cents, currency), action.reason);
+      return messages.commands.paidIn(formatMoney(action.cents, currency), action.reason);
     case 'out':
-      return messages.commands.paidOut(money(action.cents, currency), action.reason);
+      return messages.commands.paidOut(formatMoney(action.cents, currency), action.reason);
   }
 }
 
 function holdText(action: Extract<LoggedAction, { op: 'hold' }>['action'], terms: SiteTerms): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
   const what = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
-  return messages.commands.hold(what, action.for, fullDate(action.until, terms.timeZone));
+  return messages.commands.hold(what, action.for, formatFullDate(action.until, terms.timeZone));
 }
 
 /** Joins the parts that are present with semicolons. */

@@ -18,7 +18,7 @@ export function isAlarm({ kind }: Note): boolean {
 }
 
 /** The notes for a clerk, the most important first. `replaced` asks for nothing, so it gives way to any other. */
-export function worthTelling(notes: readonly Note[]): readonly Note[] {
+export function notesToShow(notes: readonly Note[]): readonly Note[] {
   const others = notes.filter(({ kind }) => kind !== 'replaced');
   return others.length === 0 ? notes : others.sort((a, b) => RANK[a.kind] - RANK[b.kind]);
 }

@@ -1,7 +1,7 @@
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { salesEndTime } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/siteTime';
+import { siteTime } from '../api/clock';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
 
@@ -11,7 +11,7 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
 }
 
 /** The events as this kiosk can sell them. Alone, its reserve is the pool, and no log tells it that sales have ended. */
-export function eventsHere(view: View, now = siteTime()): readonly EventState[] {
+export function localEvents(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((left) => left.event === event.id)?.n ?? 0;
@@ -21,8 +21,8 @@ export function eventsHere(view: View, now = siteTime()): readonly EventState[] 
 }
 
 /** How many tickets this kiosk can sell, of all events. */
-export function leftHere(view: View): number {
-  return eventsHere(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
+export function localTicketsLeft(view: View): number {
+  return localEvents(view).reduce((sum, { open, remaining }) => sum + (open ? remaining : 0), 0);
 }
 
 /** Whether a kiosk may be selling from its reserve, as seen from this one. */
@@ -33,7 +33,7 @@ export function mightBeOffline(view: KioskView, kiosk: number): boolean {
 }
 
 /** Tickets that count as left, but that this connected kiosk may not get back from their reserves. */
-export function ticketsAway(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
+export function unreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
     .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))
     .flatMap(({ kiosk, items }) => items.find((item) => item.event === event)?.tickets.map(() => kiosk) ?? []);

@@ -6,13 +6,13 @@ import { messages } from '../messages';
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /** Isolates a right-to-left name, so that it does not reverse the numbers next to it. */
-function apart(name: string): string {
+function isolateBidi(name: string): string {
   return RIGHT_TO_LEFT.test(name) ? `\u2068${name}\u2069` : name;
 }
 
 /** One line of an order: "2 × Match, Adult". */
 export function lineText(n: number, event: string, category: string): string {
-  return messages.openSales.line(n, apart(event), apart(category));
+  return messages.openSales.line(n, isolateBidi(event), isolateBidi(category));
 }
 
 /** Several lines: "2 × Match, Adult + 1 × Match, Child". */

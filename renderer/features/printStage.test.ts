@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PrintJobView } from '../../shared/api/printing';
-import { mayBeOnPaper, printProgress, printStage } from './printStage';
+import { mayHavePrinted, printProgress, printStage } from './printStage';
 
 function job(state: PrintJobView['state'], reason: PrintJobView['reason'] = null): PrintJobView {
   const base = { id: 'qk-1-a', kind: 'tickets', sale: '7.1', clerk: 'ann', tickets: [], copy: null } as const;
@@ -34,7 +34,7 @@ describe('a page that may have been printed', () => {
     ['failed', 'refused', false],
     ['printing', null, false],
   ] as const)('%s, %s: %s', (state, reason, may) => {
-    expect(mayBeOnPaper(job(state, reason))).toBe(may);
+    expect(mayHavePrinted(job(state, reason))).toBe(may);
   });
 });
 

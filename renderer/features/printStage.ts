@@ -16,11 +16,11 @@ export function printStage(jobs: readonly PrintJobView[], ordered: number): Prin
 }
 
 /** Why a job that was sent to a printer needs an answer. */
-const AT_A_PRINTER: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
+const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
 
 /** Only the clerk can see whether it was printed. */
-export function mayBeOnPaper(job: PrintJobView): boolean {
-  return asksClerk(job) && AT_A_PRINTER.includes(job.reason);
+export function mayHavePrinted(job: PrintJobView): boolean {
+  return asksClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
 export type PrintProgress = 'notPrinted' | 'printing' | 'printed';

@@ -28,6 +28,6 @@ export function withHeld(events: readonly EventState[], hold: string | undefined
 }
 
 /** The events to sell, the next one first. Those that are over are left out unless a manager has reopened them. @param now ms since 1970 */
-export function offered(events: readonly EventState[], now: number): readonly EventState[] {
+export function eventsOnSale(events: readonly EventState[], now: number): readonly EventState[] {
   return byDate(events, now).filter((event) => event.open || !isOver(event, now));
 }

@@ -8,10 +8,12 @@ import { call } from '../api/call';
 import { routeQuery, sessionKey } from '../api/queries';
 import { useSettings } from '../api/useSettings';
 import { useConsole } from '../console/useConsole';
-import { eventsHere, leftHere } from '../features/offline';
+import { localEvents, localTicketsLeft } from '../features/offline';
 import { printProgress } from '../features/printStage';
+import { Toast, toast } from '../features/Toast';
+import { useTouchInput } from '../input/touch';
 import { type News, useNews } from '../kiosks/news';
-import { useChange, whyBlocked } from '../kiosks/useChange';
+import { findBlockedReason, useChange } from '../kiosks/useChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
 import { OpenSalesDialog } from '../open-sales/OpenSalesDialog';
@@ -20,22 +22,19 @@ import { PrintDialog } from '../printing/PrintDialog';
 import { SellScreen } from '../sell/SellScreen';
 import { useOrder } from '../sell/useOrder';
 import { useSale } from '../sell/useSale';
-import { LeaveButton } from '../sign-in/LeaveButton';
+import { ExitButton } from '../sign-in/ExitButton';
 import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
-import { errorToFault, FaultCode, messageToFault, ThisKiosk } from '../ui/Fault';
-import { Toast, toast } from '../ui/Toast';
+import { ErrorCode, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
 import { DemoBar, firstScreen } from './DemoBar';
 import { Header } from './Header';
 import { Notice } from './Notice';
 import { NoticeRows } from './NoticeRows';
-import { isNew, type NoticeItem, openNotices, stateNotices, unprintableNotices } from './notices';
+import { hasNoClerks, type NoticeItem, openNotices, stateNotices, unprintableNotices, useReportNotices } from './notices';
 import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';
-import { useReportNotices } from './useReportNotices';
-import { useTouchManners } from './useTouchManners';
 
 const loadOtherScreens = () => import('./OtherScreen');
 /** All screens except the first one. */
@@ -47,17 +46,17 @@ const RETRY_MS = 1_000;
 export function App() {
   useLanguage();
   const { data: view = null, failureReason } = useQuery({ ...routeQuery('view'), retry: true, retryDelay: RETRY_MS });
-  const error = failureReason && errorToFault(failureReason);
+  const error = failureReason && toDisplayError(failureReason);
   if (view !== null)
     return (
-      <ThisKiosk.Provider value={view.kiosk.id}>
+      <KioskIdContext.Provider value={view.kiosk.id}>
         <Kiosk view={view} />
-      </ThisKiosk.Provider>
+      </KioskIdContext.Provider>
     );
   if (error !== null)
     return (
-      <Notice kind="waiting" title={messages.state.cantStart} text={error.words()}>
-        {error.code !== null && <FaultCode code={error.code} />}
+      <Notice kind="waiting" title={messages.state.cantStart} text={error.format()}>
+        {error.code !== null && <ErrorCode code={error.code} />}
         <button type="button" className="button button-primary" onClick={() => window.close()}>
           {messages.state.close}
         </button>
@@ -76,7 +75,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const till = useQuery({ ...routeQuery('till'), enabled: allows(view.session, ['sell']) });
   // Without clerks, and in the demo, the screen never locks itself: nobody would know a PIN.
   useAutoLock(lockMinutes, view.session.state === 'signed_in' && !view.session.demo);
-  useTouchManners();
+  useTouchInput();
   return (
     <div className="frame">
       {allows(view.session, 'clerk') ? (
@@ -104,17 +103,17 @@ function isDisconnected({ connection }: KioskView): boolean {
 }
 
 function SignedOut({ view }: { view: KioskView }) {
-  const [looking, setLooking] = useState(false);
+  const [messagesOpen, setMessagesOpen] = useState(false);
   const notices = stateNotices(view, useFreshness(isDisconnected(view)), null);
   return (
     <div className="stage">
-      <Header view={view} left={leftHere(view)} notices={notices} onLook={() => setLooking(true)} />
+      <Header view={view} left={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
       <main className="screen">
         <SignInScreen view={view} />
       </main>
-      {looking && (
-        <OpenSalesDialog open={null} view={view} onPrint={() => undefined} onClose={() => setLooking(false)}>
-          <NoticeRows notices={notices} onDone={() => setLooking(false)} />
+      {messagesOpen && (
+        <OpenSalesDialog open={null} view={view} onPrint={() => undefined} onClose={() => setMessagesOpen(false)}>
+          <NoticeRows notices={notices} onDone={() => setMessagesOpen(false)} />
         </OpenSalesDialog>
       )}
     </div>
@@ -137,9 +136,9 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   const screen = screens.includes(wanted) ? wanted : screens[0];
   const mayPrint = allows(view.session, PRINT_ACCESS);
   const [printing, setPrinting] = useState<string | null>(null);
-  const onPrint = mayPrint ? setPrinting : () => toast(messageToFault(localized('no_permission')));
+  const onPrint = mayPrint ? setPrinting : () => toast(messageError(localized('no_permission')));
   const [{ printsAtOnce }] = useSettings();
-  const order = useOrder(eventsHere(view));
+  const order = useOrder(localEvents(view));
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
   const sale = useSale(view, order.cart.length > 0);
   const isRefused = sale.state.kind === 'refused';
@@ -154,7 +153,9 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
   const open = useOpenSales(mayPrint, printing ?? (underWay ? soldNow : null));
   // The gate lists its delayed scans itself, because a dialog would stop the scanner.
-  const [looking, setLooking] = useMessagesDialog(open.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'));
+  const [messagesOpen, setMessagesOpen] = useMessagesDialog(
+    open.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
+  );
   const change = useChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
   /** Where a sale prints at once; undefined if the clerk is asked first. */
@@ -193,23 +194,23 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
     change.run({ op: 'change', change: 'readmit', kiosk });
   };
   const notices: readonly NoticeItem[] = [
-    ...stateNotices(view, fresh, screens.includes('kiosks') && whyBlocked(view, change) === null ? readmit : null),
+    ...stateNotices(view, fresh, screens.includes('kiosks') && findBlockedReason(view, change) === null ? readmit : null),
     ...reports,
     ...unprintableNotices(view, queue?.jobs ?? []),
     ...openNotices(open),
-    ...(isNew(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
+    ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];
   return (
     <>
       <Rail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
-        <LeaveButton view={view} className="tab" />
+        <ExitButton view={view} className="tab" />
       </Rail>
       <div className="stage">
         <Header
           view={view}
           left={order.event?.open ? order.event.remaining : 0}
           notices={notices}
-          onLook={() => setLooking(true)}
+          onOpenMessages={() => setMessagesOpen(true)}
           onSetUp={onSetUp}
           onShift={() => setScreen('shift')}
         />
@@ -252,9 +253,9 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
         )}
       </div>
       {sale.dialog}
-      {looking && (
-        <OpenSalesDialog open={open} view={view} onPrint={onPrint} onClose={() => setLooking(false)}>
-          <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setLooking(false)} />
+      {messagesOpen && (
+        <OpenSalesDialog open={open} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
+          <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />
         </OpenSalesDialog>
       )}
       {printing !== null && queue !== null && (

@@ -3,10 +3,10 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
-import { isMember } from '../features/standing';
+import { isMember } from '../features/members';
+import { toast } from '../features/Toast';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { toast } from '../ui/Toast';
 import type { Screen } from './screens';
 
 /** The assignment's commands, and the screens that they are on. */

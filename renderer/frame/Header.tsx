@@ -1,13 +1,13 @@
 import { Settings2, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { useNow } from '../api/useNow';
+import { useNow } from '../api/clock';
 import { messages } from '../messages';
-import { clockTime } from '../ui/format';
+import { formatTime } from '../ui/format';
 import { ClerkMenu } from './ClerkMenu';
 import { MajorityBar } from './MajorityBar';
 import { NoticeLines } from './NoticeRows';
-import { isNew, type NoticeItem } from './notices';
+import { hasNoClerks, type NoticeItem } from './notices';
 import { SettingsDialog } from './SettingsDialog';
 
 /** Interval for updating the minutes. */
@@ -18,13 +18,13 @@ interface HeaderProps {
   /** Tickets left of the event that is selected on Sell. */
   readonly left: number;
   readonly notices: readonly NoticeItem[];
-  readonly onLook: () => void;
+  readonly onOpenMessages: () => void;
   readonly onSetUp?: () => void;
   readonly onShift?: () => void;
 }
 
 /** Always visible: the kiosk, its messages, the clerk, and whether the kiosk can sell. */
-export function Header({ view, left, notices, onLook, onSetUp, onShift }: HeaderProps) {
+export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }: HeaderProps) {
   const [open, setOpen] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpen(null);
@@ -38,10 +38,10 @@ export function Header({ view, left, notices, onLook, onSetUp, onShift }: Header
         </h1>
         <p className="identity-place">{view.site.place || view.site.id}</p>
       </div>
-      <NoticeLines notices={notices} onLook={onLook} />
+      <NoticeLines notices={notices} onOpenMessages={onOpenMessages} />
       <MajorityBar view={view} left={left} />
       <Clock timeZone={view.site.timeZone} />
-      {isNew(view) && (
+      {hasNoClerks(view) && (
         <button
           type="button"
           className="clerk-chip"
@@ -78,7 +78,7 @@ function Clock({ timeZone }: { timeZone: string }) {
   const now = new Date(useNow(CLOCK_MS));
   return (
     <time className="clock" dateTime={now.toISOString()}>
-      {clockTime(now, timeZone)}
+      {formatTime(now, timeZone)}
     </time>
   );
 }

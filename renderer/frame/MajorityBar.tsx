@@ -10,22 +10,22 @@ const ICONS = {
   selling: CircleCheck,
   waiting: Hourglass,
   cut_off: Unplug,
-  alone: Unplug,
+  offline: Unplug,
   removed: CircleSlash,
   faulty: OctagonAlert,
 } as const;
 
 /** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
 export function MajorityBar({ view, left }: { view: KioskView; left: number }) {
-  const standing = sellingStatus(view);
-  const Icon = ICONS[standing];
+  const status = sellingStatus(view);
+  const Icon = ICONS[status];
   return (
-    <div className={`majority majority-${standing}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
+    <div className={`majority majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
         <strong className="majority-word">
-          {standing === 'alone' ? messages.reserve.cutOff(left) : messages.majority[standing]}
-          {(standing === 'selling' || standing === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
+          {status === 'offline' ? messages.reserve.cutOff(left) : messages.majority[status]}
+          {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
         <span className="majority-detail">{detailText(view)}</span>
       </div>

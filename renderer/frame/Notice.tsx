@@ -1,5 +1,8 @@
 import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { Component } from 'react';
+import { messages } from '../messages';
+import { ErrorCode } from '../ui/errors';
 import { capitalize } from '../ui/format';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, loading: LoaderCircle } as const;
@@ -24,4 +27,29 @@ export function Notice({ kind, title, text = null, children }: NoticeProps) {
       {children}
     </main>
   );
+}
+
+interface CrashScreenProps {
+  readonly children: ReactNode;
+}
+
+/** Shown after an error in the page. After a reload, a sale in progress is found again. */
+export class CrashScreen extends Component<CrashScreenProps, { readonly crashed: boolean }> {
+  override state = { crashed: false };
+
+  static getDerivedStateFromError(): { readonly crashed: boolean } {
+    return { crashed: true };
+  }
+
+  override render(): ReactNode {
+    if (!this.state.crashed) return this.props.children;
+    return (
+      <Notice kind="problem" title={messages.state.crashed}>
+        <ErrorCode code="page_crashed" />
+        <button type="button" className="button button-primary" onClick={() => window.location.reload()}>
+          {messages.state.reload}
+        </button>
+      </Notice>
+    );
+  }
 }

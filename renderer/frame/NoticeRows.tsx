@@ -1,12 +1,12 @@
 import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
 import { messages } from '../messages';
-import { FaultCode } from '../ui/Fault';
+import { ErrorCode } from '../ui/errors';
 import { type NoticeItem, noticeText } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;
 
 /** The messages in the header, as far as there is room: nothing on the screen moves when one comes or goes. */
-export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[]; onLook: () => void }) {
+export function NoticeLines({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
   return (
     <section className={`notices notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
       <ul>
@@ -16,14 +16,14 @@ export function NoticeLines({ notices, onLook }: { notices: readonly NoticeItem[
             <li key={notice.key ?? notice.id} data-testid={notice.id}>
               <Icon aria-hidden="true" />
               <span role={notice.kind === 'problem' ? 'alert' : 'status'}>
-                {noticeText(notice)} {notice.code !== undefined && <FaultCode code={notice.code} />}
+                {noticeText(notice)} {notice.code !== undefined && <ErrorCode code={notice.code} />}
               </span>
             </li>
           );
         })}
       </ul>
       {notices.length > 0 && (
-        <button type="button" className="notices-open" aria-label={messages.openSales.look} onClick={onLook}>
+        <button type="button" className="notices-open" aria-label={messages.openSales.look} onClick={onOpenMessages}>
           <ChevronRight aria-hidden="true" />
         </button>
       )}
@@ -40,7 +40,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
       <div key={notice.key ?? id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
         <Icon aria-hidden="true" />
         <span>
-          {noticeText(notice)} {code !== undefined && <FaultCode code={code} />}
+          {noticeText(notice)} {code !== undefined && <ErrorCode code={code} />}
         </span>
         {action !== undefined && (
           <button

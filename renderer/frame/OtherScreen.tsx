@@ -8,7 +8,7 @@ import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
 import type { News } from '../kiosks/news';
-import type { ChangeWork } from '../kiosks/useChange';
+import type { ChangeController } from '../kiosks/useChange';
 import { LogScreen } from '../log/LogScreen';
 import type { Freshness } from '../log/useFreshness';
 import type { OpenSales } from '../open-sales/useOpenSales';
@@ -27,7 +27,7 @@ interface OtherScreenProps {
   readonly fresh: Freshness | null;
   readonly queue: PrintQueueView | null;
   readonly open: OpenSales;
-  readonly change: ChangeWork;
+  readonly change: ChangeController;
   readonly news: readonly News[];
   readonly consoleLog: ConsoleLog;
   readonly onPrint: (sale: string) => void;

@@ -6,10 +6,9 @@ import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { catchScans } from '../input/useScan';
 import { messages } from '../messages';
-import { ThisKiosk } from '../ui/Fault';
+import { KioskIdContext } from '../ui/errors';
 import { App } from './App';
-import { CrashScreen } from './CrashScreen';
-import { Notice } from './Notice';
+import { CrashScreen, Notice } from './Notice';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
 import '../ui/base.css';
@@ -52,14 +51,14 @@ async function start(): Promise<void> {
   catchScans();
   root.render(
     <StrictMode>
-      <ThisKiosk.Provider value={cached('view')?.kiosk.id ?? null}>
+      <KioskIdContext.Provider value={cached('view')?.kiosk.id ?? null}>
         <CrashScreen>
           <QueryClientProvider client={queryClient}>
             <App />
           </QueryClientProvider>
           <ScreenKeyboard />
         </CrashScreen>
-      </ThisKiosk.Provider>
+      </KioskIdContext.Provider>
     </StrictMode>,
   );
 }

@@ -1,13 +1,15 @@
+import { useState } from 'react';
 import type { PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { Note } from '../../shared/domain/reserves';
+import type { Note, OwnReserve } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { worthTelling } from '../features/notes';
-import { isOffline, leftHere } from '../features/offline';
+import { notesToShow } from '../features/notes';
+import { isOffline, localTicketsLeft } from '../features/offline';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import type { OpenSales } from '../open-sales/useOpenSales';
-import { capitalize, dayText } from '../ui/format';
+import { useEffect } from '../ui/effects';
+import { capitalize, formatDate } from '../ui/format';
 
 /** A message in its fixed place at the top of the window. */
 export interface NoticeItem {
@@ -23,7 +25,7 @@ export interface NoticeItem {
 }
 
 /** The site has no clerks yet. */
-export function isNew({ session, applied }: KioskView): boolean {
+export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
 
@@ -53,8 +55,8 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
       notices.push({
         id: `lost-${id}`,
         kind: 'waiting',
-        title: self ? messages.state.estranged : messages.state.lost(id),
-        text: self ? messages.state.estrangedText : messages.state.lostText,
+        title: self ? messages.state.dataLost : messages.state.lost(id),
+        text: self ? messages.state.dataLostText : messages.state.lostText,
         action: { label: messages.kiosks.readmitThis(id), run: () => onReadmit?.(id), disabled: onReadmit === null },
       });
   const { state, expiresAt } = view.certificate;
@@ -62,7 +64,7 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
     notices.push({
       id: 'certificate',
       kind: 'waiting',
-      title: messages.state.certificate[state](dayText(expiresAt, view.site.timeZone)),
+      title: messages.state.certificate[state](formatDate(expiresAt, view.site.timeZone)),
       text: messages.state.certificateText,
     });
   for (const warning of view.warnings) {
@@ -75,10 +77,10 @@ export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit
 
 function offlineNotice(view: KioskView): NoticeItem {
   const { selling, sellingText, usedUp, usedUpText } = messages.reserve;
-  const [title, text] = leftHere(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
+  const [title, text] = localTicketsLeft(view) > 0 ? [selling, sellingText] : [usedUp, usedUpText];
   // The cause may be something that the operator can correct.
   return {
-    id: 'alone',
+    id: 'offline',
     kind: 'waiting',
     title,
     text: view.why !== null && 'said' in view.why ? messages.formatMessage(view.why.said) : text,
@@ -95,7 +97,7 @@ export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[
 /** The notes of a report as sentences. Those with one cause, such as a new price, share a sentence. */
 export function notesText(notes: readonly Note[]): string {
   const groups = new Map<string, Note[]>();
-  for (const note of worthTelling(notes)) {
+  for (const note of notesToShow(notes)) {
     const cause = JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null });
     groups.set(cause, [...(groups.get(cause) ?? []), note]);
   }
@@ -122,4 +124,36 @@ export function openNotices({ actions, unprinted, elsewhere }: OpenSales): reado
 /** The title and the text as sentences. */
 export function noticeText({ title, text }: NoticeItem): string {
   return text == null ? title : `${title}. ${capitalize(text)}`;
+}
+
+/** A report without notes disappears after this time. */
+const SHOWN_MS = 30_000;
+
+type Report = NonNullable<OwnReserve['reported']>;
+
+/** Marks a dismissed report in the session storage, which outlasts a reload. A report that has grown is new. */
+const seenKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
+
+/** "8 sales reported". A report with notes stays until a clerk dismisses it, even if another one follows. */
+export function useReportNotices(last: Report | null): readonly NoticeItem[] {
+  const [reports, setReports] = useState<readonly Report[]>([]);
+  const dismiss = (report: Report) => {
+    sessionStorage.setItem(seenKey(report), 'seen');
+    setReports((old) => old.filter((other) => other !== report));
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each view has a new object, and a long report grows in parts
+  useEffect(() => {
+    if (last === null || sessionStorage.getItem(seenKey(last)) !== null) return undefined;
+    setReports((old) => [last, ...old.filter(({ reserve, notes }) => reserve !== last.reserve && notes.length > 0)]);
+    const timer = last.notes.length === 0 ? setTimeout(() => dismiss(last), SHOWN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [last?.reserve, last?.sales, last?.notes.length]);
+  return reports.map((report) => ({
+    id: 'reported',
+    key: report.reserve,
+    kind: report.notes.length === 0 ? 'note' : 'waiting',
+    title: messages.reserve.reported(report.sales),
+    text: notesText(report.notes) || null,
+    action: { label: messages.openSales.seen, run: () => dismiss(report) },
+  }));
 }

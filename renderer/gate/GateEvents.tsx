@@ -2,17 +2,17 @@ import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { dayRange } from '../../shared/domain/day';
 import { isOnDay } from '../../shared/domain/gate';
-import { useNow } from '../api/useNow';
+import { useNow } from '../api/clock';
 import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
-import { fullDate, number } from '../ui/format';
+import { formatFullDate, formatNumber } from '../ui/format';
 
 /** Often enough for midnight. */
-const LOOK_MS = 60_000;
+const POLL_MS = 60_000;
 
 /** The events that a gate lets in. */
 export function useGateEvents({ events, site }: KioskView, gate: string | null): readonly EventState[] {
-  const now = useNow(LOOK_MS);
+  const now = useNow(POLL_MS);
   const today = dayRange(now, site.timeZone, 0);
   return events.filter((event) => (gate === null ? isOnDay(event, today, now) : event.id === gate));
 }
@@ -42,7 +42,7 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
         {events.map((event) => (
           <li key={event.id}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <strong className="gate-inside">{messages.gate.inside(number(event.inside ?? 0))}</strong>
+            <strong className="gate-inside">{messages.gate.inside(formatNumber(event.inside ?? 0))}</strong>
           </li>
         ))}
         {events.length === 0 && <li className="gate-none">{messages.gate.none}</li>}
@@ -56,7 +56,7 @@ export function EventLine({ event: { name, starts }, timeZone }: { readonly even
   return (
     <span className="event-line">
       <strong>{name}</strong>
-      {starts !== undefined && <span>{fullDate(starts, timeZone)}</span>}
+      {starts !== undefined && <span>{formatFullDate(starts, timeZone)}</span>}
     </span>
   );
 }

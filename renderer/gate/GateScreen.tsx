@@ -5,16 +5,15 @@ import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { CODE_LETTERS_MAX } from '../../shared/constants';
 import { send } from '../api/call';
-import { siteTime } from '../api/siteTime';
-import { acknowledge, useAction, useUnwatchedActions } from '../api/useAction';
+import { siteTime } from '../api/clock';
 import { useSettings } from '../api/useSettings';
-import { singleTap } from '../input/singleTap';
-import { useScan } from '../input/useScan';
-import { useScannerField } from '../input/useScannerField';
+import { play } from '../features/sound';
+import { acknowledge, useAction, useUnwatchedActions } from '../features/useAction';
+import { singleTap } from '../input/touch';
+import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
-import { clockTime } from '../ui/format';
+import { formatTime } from '../ui/format';
 import { Segmented } from '../ui/Segmented';
-import { play } from '../ui/sound';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
@@ -29,7 +28,7 @@ interface Scan {
   readonly key: number;
   readonly at: number;
   readonly code: string;
-  readonly answer: Response;
+  readonly response: Response;
 }
 
 /** The gate: admits one person per ticket and shows the result in large type. For a used ticket it shows when and where. */
@@ -64,7 +63,7 @@ export function GateScreen({ view }: { view: KioskView }) {
     order.shown = Math.max(order.shown, key);
     const tone = verdictTone(response);
     if (tone !== 'wait' && key === order.shown) play(SOUNDS[tone]);
-    setScans((old) => [{ key, at: siteTime(), code: read, answer: response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
+    setScans((old) => [{ key, at: siteTime(), code: read, response }, ...old].sort((a, b) => b.key - a.key).slice(0, HISTORY + 1));
   };
   const scan = async (read: string) => {
     if (mode === 'verify') action.detach();
@@ -74,7 +73,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   useScan((read) => void scan(read));
   const [last, ...earlier] = scans;
   /** Whoever was let out by mistake is let in again. */
-  const undo = async ({ code: read, answer: done }: Scan) => {
+  const undo = async ({ code: read, response: done }: Scan) => {
     const isOut = done.ok && done.op === 'admit' && done.action === 'out';
     const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };
     await show(
@@ -124,14 +123,14 @@ export function GateScreen({ view }: { view: KioskView }) {
           ) : last === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
           ) : (
-            <ResponseVerdict answer={last.answer} view={view} />
+            <ResponseVerdict response={last.response} view={view} />
           )}
         </section>
         <section className="gate-earlier" aria-label={messages.gate.earlier}>
           <button
             type="button"
             className="button"
-            disabled={action.busy || last === undefined || !isUndoable(last.answer)}
+            disabled={action.busy || last === undefined || !isUndoable(last.response)}
             onClick={() => last && void undo(last)}
           >
             <Undo2 aria-hidden="true" />
@@ -141,13 +140,13 @@ export function GateScreen({ view }: { view: KioskView }) {
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
-            {earlier.map(({ key, at, answer: response }) => (
+            {earlier.map(({ key, at, response }) => (
               <li key={key} className={`gate-row gate-row-${verdictTone(response)}`}>
                 <span>
                   {verdictTitle(response)}
                   {'number' in response && ` · ${messages.result.numbers(String(response.number))}`}
                 </span>
-                <span className="gate-time">{clockTime(new Date(at), view.site.timeZone)}</span>
+                <span className="gate-time">{formatTime(new Date(at), view.site.timeZone)}</span>
               </li>
             ))}
           </ul>

@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { messages } from '../messages';
-import { FaultText, refusalFault } from '../ui/Fault';
-import { logTime } from '../ui/format';
+import { ErrorText, refusalError } from '../ui/errors';
+import { formatTimestamp } from '../ui/format';
 import { EventLine } from './GateEvents';
 
 type Tone = 'good' | 'bad' | 'warn' | 'wait';
@@ -73,7 +73,7 @@ export function isUndoable(response: Response): boolean {
   return response.ok ? response.op === 'admit' && response.action !== 'undo' : response.reason === 'already_used';
 }
 
-export function ResponseVerdict({ answer: response, view }: { readonly answer: Response; readonly view: KioskView }) {
+export function ResponseVerdict({ response, view }: { readonly response: Response; readonly view: KioskView }) {
   const tone = verdictTone(response);
   const title = verdictTitle(response);
   if (response.ok) {
@@ -94,13 +94,13 @@ export function ResponseVerdict({ answer: response, view }: { readonly answer: R
         detail={messages.gate.notUsedUp}
       />
     );
-  const fault = refusalFault(response);
-  const told = response.first ?? response.undone;
+  const error = refusalError(response);
+  const earlier = response.first ?? response.undone;
   const hint = response.op === 'admit' && response.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
-  if (told === undefined) return <Verdict tone={tone} title={title} text={<FaultText fault={fault} />} {...hint} />;
-  const { at, kiosk, clerk } = told;
+  if (earlier === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} {...hint} />;
+  const { at, kiosk, clerk } = earlier;
   const name = view.session.clerks.find(({ id }) => id === clerk)?.name ?? clerk;
-  const say = response.first === undefined ? messages.gate.undone : messages.gate.first;
-  const words = () => say(logTime(at, view.site.timeZone), kiosk, name);
-  return <Verdict tone={tone} title={title} text={<FaultText fault={{ ...fault, words }} />} />;
+  const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;
+  const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, name);
+  return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;
 }

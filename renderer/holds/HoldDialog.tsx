@@ -2,15 +2,14 @@ import { type FormEvent, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/domain/day';
-import { byDate } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/siteTime';
-import { useAction } from '../api/useAction';
+import { byDate, type EventTimes, parseTime, salesEndTime } from '../../shared/domain/eventTimes';
+import { siteTime } from '../api/clock';
 import { canBeSold } from '../features/stock';
+import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine } from '../ui/Fault';
-import { usualEnd } from './usualEnd';
+import { ErrorLine } from '../ui/errors';
 
 /** Asks how many tickets to hold, for whom and until when. */
 export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
@@ -22,9 +21,9 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
   const events = byDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
   if (event === '' && events[0] !== undefined) setEvent(events[0].id);
   // The end of the hold follows the event's times until the clerk edits it.
-  const usual = localInput(usualEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const usual = localInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
   const [until = usual, setUntil] = useState<string>();
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(n) ? Number(n) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const submit = async (submitted: FormEvent) => {
@@ -70,7 +69,7 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
           </label>
           <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
-        <FaultLine fault={fault} />
+        <ErrorLine error={error} />
       </form>
       <DialogActions close={messages.shift.cancel} onClose={onClose}>
         <button type="submit" form="hold" className="button button-primary" disabled={!ready}>
@@ -80,4 +79,14 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
       {dialog}
     </Dialog>
   );
+}
+
+const MS_PER_HOUR = 60 * 60 * 1_000;
+
+/** Half an hour before the start, but at least an hour from now, and not after the sales. @param now ms since 1970 @returns ISO 8601 */
+export function defaultHoldEnd(event: EventTimes, now: number): string {
+  const usual = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
+  const wanted = Math.max(usual, now + MS_PER_HOUR);
+  const salesEnd = salesEndTime(event) ?? 0;
+  return new Date(salesEnd > now ? Math.min(wanted, salesEnd) : wanted).toISOString();
 }

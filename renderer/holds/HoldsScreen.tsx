@@ -4,11 +4,11 @@ import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { Hold } from '../../shared/commands/fields';
 import { parseTime } from '../../shared/domain/eventTimes';
-import { useAction } from '../api/useAction';
-import { singleTap } from '../input/singleTap';
+import { useAction } from '../features/useAction';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
-import { fullDate } from '../ui/format';
+import { ErrorLine } from '../ui/errors';
+import { formatFullDate } from '../ui/format';
 import { HoldDialog } from './HoldDialog';
 
 interface HoldsScreenProps {
@@ -20,7 +20,7 @@ interface HoldsScreenProps {
 /** Tickets that wait for somebody, the first to end first. A second tap would mean the next row, so it does not count. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [making, setMaking] = useState(false);
-  const { run, fault, dialog } = useAction();
+  const { run, error, dialog } = useAction();
   const held = view.events
     .flatMap((event) => (event.holds ?? []).map((hold) => ({ event, hold })))
     .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
@@ -35,7 +35,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
           </button>
         </div>
       </div>
-      <FaultLine fault={fault} />
+      <ErrorLine error={error} />
       {held.length === 0 && (
         <div className="empty">
           <h3>{messages.holds.none}</h3>
@@ -48,7 +48,9 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
             <div className="open-text">
               <strong>{hold.for}</strong>
               <span>
-                {[messages.cart.count(hold.n), event.name, messages.holds.until(fullDate(hold.until, view.site.timeZone))].join(' · ')}
+                {[messages.cart.count(hold.n), event.name, messages.holds.until(formatFullDate(hold.until, view.site.timeZone))].join(
+                  ' · ',
+                )}
               </span>
             </div>
             <div className="open-actions">

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 import { Keypad } from './Keypad';
 
 /** Most digits of an amount in cents: 9,999,999.99. */
@@ -18,7 +18,7 @@ export function eraseCents(cents: number): number {
   return Math.floor(cents / BASE);
 }
 
-interface TillFieldProps {
+interface NumberFieldProps {
   readonly label: string;
   readonly value: number;
   /** The value as it is shown. */
@@ -33,7 +33,7 @@ interface TillFieldProps {
 }
 
 /** A number, typed as on a till. */
-export function TillField({ label, value, text, className, onValue, onKey, onFocus, children }: TillFieldProps) {
+export function NumberField({ label, value, text, className, onValue, onKey, onFocus, children }: NumberFieldProps) {
   const type = (key: KeyboardEvent<HTMLElement>) => {
     if (/^\d$/.test(key.key)) onValue(typeCents(value, Number(key.key)), false);
     else if (key.key === 'Backspace') onValue(eraseCents(value), false);
@@ -70,7 +70,7 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
   useEffect(() => {
     field.current?.querySelector<HTMLElement>('[role=spinbutton]')?.focus();
   }, []);
-  const text = money(cents, currency);
+  const text = formatMoney(cents, currency);
   /** Enter submits what was typed, as in any form. */
   const onKey = (key: KeyboardEvent<HTMLElement>) => {
     if (key.key !== 'Enter') return;
@@ -81,9 +81,9 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
     <div className="amount">
       <div className="field" ref={field}>
         <span>{label}</span>
-        <TillField label={label} value={cents} text={text} className="amount-value" onValue={onCents} onKey={onKey}>
+        <NumberField label={label} value={cents} text={text} className="amount-value" onValue={onCents} onKey={onKey}>
           {text}
-        </TillField>
+        </NumberField>
       </div>
       <Keypad
         onDigit={(digit) => onCents(typeCents(cents, digit))}

@@ -1,5 +1,5 @@
 import { dateInput } from '../../shared/domain/day';
-import { siteTime } from '../api/siteTime';
+import { siteTime } from '../api/clock';
 
 interface DateFieldProps {
   readonly label: string;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isTicket, NO_SCAN, NOBODY, type Scan, scanned, type Typing, typed } from './scanner';
+import { isTicket, NO_SCAN, NO_TYPING, type Scan, type Typing, trackScan, trackTyping } from './scanner';
 
 /** What the keys of a US keyboard type under other layouts, in the order of `US`. Letters come with Shift. */
 const US = 'QWERTYUIOPASDFGHJKLZXCVBNM1234567890';
@@ -21,16 +21,16 @@ function press(character: string, timeStamp: number, layout: string = US) {
 
 /** For each key, typed at these intervals in ms, whether it counts as a scanner's. */
 function byScanner(keys: readonly string[], apartMs: number, layout?: string): boolean[] {
-  let typing: Typing = NOBODY;
+  let typing: Typing = NO_TYPING;
   return keys.map((key, index) => {
-    typing = typed(typing, press(key, index * apartMs, layout));
+    typing = trackTyping(typing, press(key, index * apartMs, layout));
     return typing.scanner;
   });
 }
 
 function scan(text: string, apartMs: number, layout?: string): Scan {
   return [...text].reduce(
-    (before, key, index) => scanned(scanned(before, press('Shift', index * apartMs)), press(key, index * apartMs, layout)),
+    (before, key, index) => trackScan(trackScan(before, press('Shift', index * apartMs)), press(key, index * apartMs, layout)),
     NO_SCAN,
   );
 }
@@ -47,8 +47,8 @@ describe('a scanner', () => {
   });
 
   it('also typed the digits before a letter, which are then removed', () => {
-    expect(typed(typed(NOBODY, press('4', 0)), press('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
-    expect(typed(typed(NOBODY, press('4', 0)), press('A', 300))).toEqual({ at: 300, digits: 0, scanner: true });
+    expect(trackTyping(trackTyping(NO_TYPING, press('4', 0)), press('A', 5))).toEqual({ at: 5, digits: 1, scanner: true });
+    expect(trackTyping(trackTyping(NO_TYPING, press('4', 0)), press('A', 300))).toEqual({ at: 300, digits: 0, scanner: true });
   });
 
   it('is not confused with a person who types an order', () => {
@@ -68,17 +68,17 @@ describe('a barcode', () => {
   ])('is told from what a person types by its speed: %s, every %i ms', (text, apartMs, fast) => {
     const read = scan(text, apartMs);
     expect(read.fast).toBe(fast);
-    expect(scanned(read, press('Enter', read.at + 90)).fast).toBe(fast);
-    expect(scanned(read, press('1', read.at + 1_000)).fast).toBe(false);
+    expect(trackScan(read, press('Enter', read.at + 90)).fast).toBe(fast);
+    expect(trackScan(read, press('1', read.at + 1_000)).fast).toBe(false);
   });
 
   it('is also recognised right after a person has typed', () => {
-    const read = [...'40063813'].reduce((before, digit, index) => scanned(before, press(digit, 500 + index * 15)), scan('500', 150));
+    const read = [...'40063813'].reduce((before, digit, index) => trackScan(before, press(digit, 500 + index * 15)), scan('500', 150));
     expect(read.fast).toBe(true);
   });
 
   it('is recognised from its first digit if a busy machine held it up', () => {
-    const late = [...'6381333931'].reduce((before, digit, index) => scanned(before, press(digit, 250 + index * 5)), scan('400', 5));
+    const late = [...'6381333931'].reduce((before, digit, index) => trackScan(before, press(digit, 250 + index * 5)), scan('400', 5));
     expect(late).toMatchObject({ fast: true, text: '4006381333931' });
   });
 });
@@ -93,14 +93,14 @@ describe('the code of a ticket', () => {
 
   it('is also recognised if the scanner is set to the layout', () => {
     // On a French keyboard, Q is on the key of A.
-    const typedFrench = scanned(scan('A', 5, LAYOUTS.French), press('K', 5));
-    const shifted = scanned(typedFrench, { key: '2', code: 'Digit2', timeStamp: 10 });
+    const typedFrench = trackScan(scan('A', 5, LAYOUTS.French), press('K', 5));
+    const shifted = trackScan(typedFrench, { key: '2', code: 'Digit2', timeStamp: 10 });
     expect(shifted).toMatchObject({ at: 10, keys: 'AK2', text: 'QK2' });
-    expect(isTicket([...'BCD'].reduce((before, key, index) => scanned(before, press(key, 15 + index * 5)), shifted))).toBe(true);
+    expect(isTicket([...'BCD'].reduce((before, key, index) => trackScan(before, press(key, 15 + index * 5)), shifted))).toBe(true);
   });
 
   it('is not taken from a person who types it, although the first letters are typed fast', () => {
     expect(isTicket(scan(code, 150))).toBe(false);
-    expect([...'0123'].reduce((before, key, index) => scanned(before, press(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
+    expect([...'0123'].reduce((before, key, index) => trackScan(before, press(key, 200 + index * 150)), scan('QK2', 60)).fast).toBe(false);
   });
 });

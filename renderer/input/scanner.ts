@@ -16,7 +16,7 @@ const CODE_PAUSE_MS = 1_000;
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'>;
 
 /** The letter or digit that is printed on a key of a US keyboard, whatever the layout makes of it; empty for other keys. */
-function printedOn({ key, code }: Key): string {
+function usKeyLabel({ key, code }: Key): string {
   return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
 }
 
@@ -28,16 +28,16 @@ export interface Typing {
   readonly scanner: boolean;
 }
 
-export const NOBODY: Typing = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
+export const NO_TYPING: Typing = { at: Number.NEGATIVE_INFINITY, digits: 0, scanner: false };
 
 /** Adds a key. A letter, or more digits than an order has, means a scanner, and so do all keys after it without a pause. */
-export function typed(before: Typing, key: Key): Typing {
+export function trackTyping(before: Typing, key: Key): Typing {
   const at = key.timeStamp;
-  const goesOn = at - before.at < PAUSE_MS;
-  const character = printedOn(key);
+  const continues = at - before.at < PAUSE_MS;
+  const character = usKeyLabel(key);
   const isDigit = /\d/.test(character);
-  const digits = character === '' ? 0 : (goesOn ? before.digits : 0) + Number(isDigit);
-  return { at, digits, scanner: (goesOn && before.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
+  const digits = character === '' ? 0 : (continues ? before.digits : 0) + Number(isDigit);
+  return { at, digits, scanner: (continues && before.scanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
 }
 
 /**
@@ -59,13 +59,13 @@ export interface Scan {
 
 export const NO_SCAN: Scan = { at: Number.NEGATIVE_INFINITY, times: [], fast: false, keys: '', text: '' };
 
-export function scanned(before: Scan, key: Key): Scan {
+export function trackScan(before: Scan, key: Key): Scan {
   const at = key.timeStamp;
-  const goesOn = at - before.at < (before.fast ? CODE_PAUSE_MS : PAUSE_MS);
-  const { fast, ...sofar } = goesOn ? before : NO_SCAN;
-  const keys = sofar.keys + printedOn(key);
-  const text = sofar.text + (key.key.length === 1 ? key.key.toUpperCase() : '');
-  const times = key.key.length === 1 ? [...sofar.times, at].slice(-BARCODE_MIN) : sofar.times;
+  const continues = at - before.at < (before.fast ? CODE_PAUSE_MS : PAUSE_MS);
+  const { fast, ...previous } = continues ? before : NO_SCAN;
+  const keys = previous.keys + usKeyLabel(key);
+  const text = previous.text + (key.key.length === 1 ? key.key.toUpperCase() : '');
+  const times = key.key.length === 1 ? [...previous.times, at].slice(-BARCODE_MIN) : previous.times;
   const pause = hasPrefix(keys, text) ? PREFIX_PAUSE_MS : BARCODE_PAUSE_MS;
   const isFast = times.length === BARCODE_MIN && times.at(-1)! - times[0]! < pause * (BARCODE_MIN - 1);
   return { at, times, fast: fast || isFast, keys, text };

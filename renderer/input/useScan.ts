@@ -1,7 +1,7 @@
+import type { RefObject } from 'react';
 import { send } from '../api/call';
-import { useEffect } from '../ui/effects';
-import { isTicket, NO_SCAN, NOBODY, type Scan, scanned, typed } from './scanner';
-import { TAKES_SCANS } from './useScannerField';
+import { useEffect, useLayoutEffect } from '../ui/effects';
+import { isTicket, NO_SCAN, NO_TYPING, type Scan, trackScan, trackTyping } from './scanner';
 import { writeField } from './writeField';
 
 let handler: ((code: string) => void) | null = null;
@@ -22,7 +22,7 @@ export function useScan(onCode: (code: string) => void): void {
  */
 export function catchScans(): void {
   let scan = NO_SCAN;
-  let typing = NOBODY;
+  let typing = NO_TYPING;
   /** The field with the focus, and its text before the scan. */
   let field: { readonly element: Element; readonly value: string | null } | null = null;
   document.addEventListener(
@@ -32,9 +32,9 @@ export function catchScans(): void {
       const { activeElement: element } = document;
       const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(TAKES_SCANS) !== true);
       const known = isScan();
-      scan = scanned(scan, key);
+      scan = trackScan(scan, key);
       // Whoever types into a field may press a button right after it.
-      typing = element instanceof HTMLButtonElement ? typed(typing, key) : NOBODY;
+      typing = element instanceof HTMLButtonElement ? trackTyping(typing, key) : NO_TYPING;
       if (scan.text.length === 1 && key.key.length === 1) field = element === null ? null : { element, value: textIn(element) };
       if (!isScan()) {
         if (typing.scanner && (key.key === 'Enter' || key.key === ' ')) key.preventDefault();
@@ -62,4 +62,33 @@ async function deliver({ keys, text }: Scan): Promise<void> {
 /** What is in a field; null for other elements. */
 function textIn(element: Element): string | null {
   return 'value' in element ? String(element.value) : element.getAttribute('aria-valuenow');
+}
+
+/** Marks a field that takes any barcode. */
+const TAKES_SCANS = 'data-takes-scans';
+
+/**
+ * Sends a scanner's text to this field, unless somebody is typing into another one. A scanner types wherever the focus is. Without this,
+ * its letters could be lost, and its Enter could press a button.
+ */
+export function useScannerField(field: RefObject<HTMLInputElement | null>): void {
+  useLayoutEffect(() => {
+    field.current?.focus();
+    field.current?.setAttribute(TAKES_SCANS, '');
+    const onKey = (key: KeyboardEvent) => {
+      if (key.key.length !== 1 || key.key === ' ' || key.ctrlKey || key.metaKey || key.altKey) return;
+      if (document.querySelector('dialog[open]') !== null || isTextField(key.target)) return;
+      // Move the focus now, so that this character already goes into the field.
+      field.current?.focus();
+    };
+    window.addEventListener('keydown', onKey, true);
+    return () => window.removeEventListener('keydown', onKey, true);
+  }, [field]);
+}
+
+const NO_TEXT = new Set(['radio', 'checkbox', 'button']);
+
+/** Whether the element accepts typed text. */
+function isTextField(target: EventTarget | null): boolean {
+  return target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && !NO_TEXT.has(target.type));
 }

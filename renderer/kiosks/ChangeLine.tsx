@@ -1,19 +1,19 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
 import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingView } from '../../shared/api/service';
-import { useNow } from '../api/useNow';
-import { singleTap } from '../input/singleTap';
+import { useNow } from '../api/clock';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
-import { FaultText, refusalFault } from '../ui/Fault';
-import { type ChangeRequest, changeKind, listSteps } from './change';
-import type { ChangeWork } from './useChange';
+import { ErrorText, refusalError } from '../ui/errors';
+import type { ChangeController } from './useChange';
+import { type ChangeRequest, changeKind, listSteps } from './useChange';
 
 const STAGES = { done: 'step-done', now: 'step-now', later: '' } as const;
 /** Pending changes from elsewhere are shown after this time. */
 const SLOW_MS = 2_000;
 
 /** Progress or result of the last membership change. */
-export function ChangeLine({ change }: { change: ChangeWork }) {
+export function ChangeLine({ change }: { change: ChangeController }) {
   const { state } = change;
   switch (state.kind) {
     case 'none':
@@ -22,10 +22,10 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
       return (
         <div className="job" role="status" data-testid="change-result" data-state="working">
           <Working request={state.request} progress={state.progress} />
-          {state.takingBack ? (
-            <span>{messages.kiosks.takingBack}</span>
+          {state.withdrawing ? (
+            <span>{messages.kiosks.withdrawing}</span>
           ) : (
-            changeKind(state.request) !== 'leader' && <TakeBack onTakeBack={() => change.takeBack(state.id)} />
+            changeKind(state.request) !== 'leader' && <WithdrawButton onWithdraw={() => change.withdraw(state.id)} />
           )}
         </div>
       );
@@ -40,21 +40,21 @@ export function ChangeLine({ change }: { change: ChangeWork }) {
       return (
         <p className="job" role="status" data-testid="change-result" data-state="taken_back">
           <Undo2 aria-hidden="true" />
-          <span>{messages.kiosks.takenBack(state.kiosk)}</span>
+          <span>{messages.kiosks.withdrawn(state.kiosk)}</span>
         </p>
       );
     case 'refused':
       return (
         <div className="job job-bad" role="alert" data-testid="change-result" data-state="refused">
           <CircleAlert aria-hidden="true" />
-          <FaultText fault={refusalFault(state.refusal)} />
+          <ErrorText error={refusalError(state.refusal)} />
         </div>
       );
   }
 }
 
 /** Pending changes that were requested on the console or before a reload. */
-export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeWork }) {
+export function OtherChanges({ pending, change }: { pending: readonly PendingView[]; change: ChangeController }) {
   const { state } = change;
   const own = state.kind === 'working' ? state.id : undefined;
   const now = useNow(SLOW_MS);
@@ -65,7 +65,7 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
       <div key={requestId} className="job" role="status" data-testid="other-change">
         <Hourglass aria-hidden="true" />
         <span>{messages.kiosks.underWay}</span>
-        {given.has(requestId) ? messages.kiosks.takingBack : <TakeBack onTakeBack={() => change.takeBack(requestId)} />}
+        {given.has(requestId) ? messages.kiosks.withdrawing : <WithdrawButton onWithdraw={() => change.withdraw(requestId)} />}
       </div>
     ));
 }
@@ -98,10 +98,10 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
 }
 
 /** The site keeps trying until the change is withdrawn. */
-function TakeBack({ onTakeBack }: { onTakeBack: () => void }) {
+function WithdrawButton({ onWithdraw }: { onWithdraw: () => void }) {
   return (
-    <button type="button" className="button" onClick={singleTap(onTakeBack)}>
-      {messages.kiosks.takeBack}
+    <button type="button" className="button" onClick={singleTap(onWithdraw)}>
+      {messages.kiosks.withdraw}
     </button>
   );
 }

@@ -4,7 +4,7 @@ import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskOnScreen } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
-import { isMember, isOnline } from '../features/standing';
+import { isMember, isOnline } from '../features/members';
 import { messages } from '../messages';
 
 const MS_PER_SECOND = 1_000;

@@ -5,26 +5,26 @@ import { NO_CURRENCY } from '../../shared/domain/money';
 import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { clockTime } from '../ui/format';
+import { formatTime } from '../ui/format';
 import { ChangeLine, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
 import { MembershipHistory } from './MembershipHistory';
 import { MeshPicture } from './MeshPicture';
 import type { News } from './news';
 import { ReserveList } from './ReserveList';
-import type { ChangeWork } from './useChange';
-import { whyBlocked } from './useChange';
+import type { ChangeController } from './useChange';
+import { findBlockedReason } from './useChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
-  readonly change: ChangeWork;
+  readonly change: ChangeController;
   readonly news: readonly News[];
 }
 
 /** All kiosks of the site. Managers add and remove them here. */
 export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
   const [removing, setRemoving] = useState<number | null>(null);
-  const blocked = whyBlocked(view, change);
+  const blocked = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
       <div className="kiosks-head">
@@ -93,7 +93,7 @@ function NewsList({ news, timeZone }: { news: readonly News[]; timeZone: string 
       <ol>
         {news.map(({ kind, kiosk, at }) => (
           <li key={`${at} ${kind} ${kiosk}`} data-kind={kind}>
-            {messages.kiosks.news[kind](kiosk)} <span className="quiet">{clockTime(new Date(at), timeZone)}</span>
+            {messages.kiosks.news[kind](kiosk)} <span className="quiet">{formatTime(new Date(at), timeZone)}</span>
           </li>
         ))}
       </ol>
@@ -101,7 +101,7 @@ function NewsList({ news, timeZone }: { news: readonly News[]; timeZone: string 
   );
 }
 
-function AddForm({ blocked, change }: { blocked: boolean; change: ChangeWork }) {
+function AddForm({ blocked, change }: { blocked: boolean; change: ChangeController }) {
   const [id, setId] = useState('');
   const [address, setAddress] = useState('');
   const submit = async (event: FormEvent) => {

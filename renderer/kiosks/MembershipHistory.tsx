@@ -2,8 +2,8 @@ import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
-import { logTime } from '../ui/format';
+import { ErrorLine } from '../ui/errors';
+import { formatTimestamp } from '../ui/format';
 
 /** All membership changes from the log, newest first. */
 export function MembershipHistory({ view }: { view: KioskView }) {
@@ -12,7 +12,7 @@ export function MembershipHistory({ view }: { view: KioskView }) {
   return (
     <section className="card history" aria-label={messages.membership.title}>
       <h3>{messages.membership.title}</h3>
-      <FaultLine fault={error} />
+      <ErrorLine error={error} />
       {isPending && <p className="empty">{messages.state.loadingList}</p>}
       <ol>
         {changes?.map((change) => (
@@ -22,7 +22,7 @@ export function MembershipHistory({ view }: { view: KioskView }) {
             <span className="quiet">
               {[
                 messages.log.detailsTitle(change.slot),
-                ...(change.at === null ? [] : [logTime(change.at, view.site.timeZone)]),
+                ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
                 ...(change.clerk === null ? [] : [name(change.clerk)]),
               ].join(' · ')}
             </span>

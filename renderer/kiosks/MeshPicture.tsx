@@ -1,5 +1,5 @@
 import type { KioskOnScreen } from '../../shared/api/service';
-import { isOnline } from '../features/standing';
+import { isOnline } from '../features/members';
 import { messages } from '../messages';
 import { layOutKiosks, listLinks } from './mesh';
 

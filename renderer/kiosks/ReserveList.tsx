@@ -3,7 +3,7 @@ import type { ReserveView } from '../../shared/domain/reserves';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { mightBeOffline } from '../features/offline';
 import { messages } from '../messages';
-import { logTime } from '../ui/format';
+import { formatTimestamp } from '../ui/format';
 
 /** Who holds which tickets in reserve, as far as this kiosk knows. */
 export function ReserveList({ view }: { view: KioskView }) {
@@ -27,7 +27,7 @@ export function ReserveList({ view }: { view: KioskView }) {
               {items.map(({ event, tickets }) => `${name(event)}: ${messages.result.numbers(ticketRanges(tickets))}`).join(' · ')}
             </span>
             {state === 'lost' && <span>{messages.reserve.lostText(id)}</span>}
-            <span className="quiet">{messages.reserve.since(id, logTime(since, view.site.timeZone))}</span>
+            <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
           </li>
         ))}
       </ul>

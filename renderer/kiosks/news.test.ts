@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskOnScreen } from '../../shared/api/service';
-import { replicationState } from '../features/standing';
+import { replicationState } from '../features/members';
 import { newsBetween } from './news';
 
 const kiosk = (id: number, rest: Partial<KioskOnScreen> = {}) =>

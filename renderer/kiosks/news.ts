@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
 import type { KioskOnScreen, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
-import { siteTime } from '../api/siteTime';
-import { isMember, isOnline } from '../features/standing';
+import { siteTime } from '../api/clock';
+import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
 /** As many as fit beside the picture of the mesh. */

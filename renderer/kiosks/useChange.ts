@@ -1,17 +1,67 @@
 import { useState } from 'react';
+import type { Request } from '../../shared/api/requests';
+import type { ProgressResponse, Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import { newRequestId, useAction } from '../api/useAction';
+import type { KioskId } from '../../shared/ballot';
+import type { Change } from '../../shared/commands/change';
+import { toast } from '../features/Toast';
+import { newRequestId, useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { refusalFault } from '../ui/Fault';
-import { toast } from '../ui/Toast';
-import { afterResponse, type ChangeRequest, type ChangeState, changeKind } from './change';
+import { refusalError } from '../ui/errors';
 
-export interface ChangeWork {
+export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' }>;
+
+/** The last membership change of this window. */
+type ChangeState =
+  | { readonly kind: 'none' }
+  | {
+      readonly kind: 'working';
+      readonly request: ChangeRequest;
+      readonly id: string;
+      readonly progress: ProgressResponse | null;
+      /** The clerk has withdrawn it, but the log has not answered yet. */
+      readonly withdrawing: boolean;
+    }
+  | { readonly kind: 'done'; readonly request: ChangeRequest; readonly members: readonly KioskId[] }
+  | { readonly kind: 'taken_back'; readonly kiosk: KioskId }
+  | { readonly kind: 'refused'; readonly refusal: Pick<Refusal, 'message' | 'said'> };
+
+/** The kind of change. `add_kiosk` is the same as `change add`. */
+export function changeKind(request: ChangeRequest): Change['kind'] {
+  return request.op === 'add_kiosk' ? 'add' : request.change;
+}
+
+/** The state after the final response to a change. */
+export function afterResponse(request: ChangeRequest, response: Response): ChangeState {
+  if (response.ok) return { kind: 'done', request, members: 'members' in response ? response.members : [] };
+  if (response.reason === 'withdrawn' || response.reason === 'cancelled') return { kind: 'taken_back', kiosk: request.kiosk };
+  return { kind: 'refused', refusal: response };
+}
+
+const STEPS = ['contacting', 'catching_up', 'voting', 'member'] as const;
+
+interface ChangeStep {
+  readonly step: (typeof STEPS)[number];
+  readonly stage: 'done' | 'now' | 'later';
+  /** Progress of the current step, if it is known. */
+  readonly percent: number | null;
+}
+
+/** The steps until a kiosk is a member. */
+export function listSteps(progress: ProgressResponse | null): readonly ChangeStep[] {
+  const now = STEPS.indexOf(progress?.progress ?? 'contacting');
+  return STEPS.map((step, index) => {
+    const stage = index < now ? 'done' : index === now ? 'now' : 'later';
+    return { step, stage, percent: stage === 'now' && step === 'catching_up' ? (progress?.percent ?? 0) : null };
+  });
+}
+
+export interface ChangeController {
   readonly state: ChangeState;
   run(request: ChangeRequest): void;
   /** Withdraws a pending change. */
-  takeBack(requestId: string): void;
+  withdraw(requestId: string): void;
   /** An input error. */
   refuse(message: string): void;
 }
@@ -20,7 +70,7 @@ export interface ChangeWork {
  * Membership changes, one at a time. Their progress is kept while other screens are open.
  * @param visible the Kiosks screen is open; otherwise the outcome is shown as a toast
  */
-export function useChange(visible: boolean): ChangeWork {
+export function useChange(visible: boolean): ChangeController {
   const [state, setState] = useState<ChangeState>({ kind: 'none' });
   const change = useAction();
   const withdrawal = useAction();
@@ -28,27 +78,27 @@ export function useChange(visible: boolean): ChangeWork {
   useEffect(() => {
     if (visible) return;
     if (state.kind === 'done') toast(messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' ')));
-    if (state.kind === 'refused') toast(refusalFault(state.refusal));
+    if (state.kind === 'refused') toast(refusalError(state.refusal));
   }, [state]);
   const { progress = null, cancelling = false } = change.delayed ?? {};
   return {
-    state: state.kind === 'working' ? { ...state, progress, takingBack: cancelling } : state,
+    state: state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state,
     run(request) {
       if (change.busy) return;
       const id = newRequestId();
-      setState({ kind: 'working', request, id, progress: null, takingBack: false });
+      setState({ kind: 'working', request, id, progress: null, withdrawing: false });
       void change
         .run({ ...request, id })
         .then((response) => setState(response === null ? { kind: 'none' } : afterResponse(request, response)));
     },
-    takeBack: (target) =>
-      void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalFault(response))),
+    withdraw: (target) =>
+      void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalError(response))),
     refuse: (message) => setState({ kind: 'refused', refusal: { message } }),
   };
 }
 
 /** Why members can't be changed now; null if they can. */
-export function whyBlocked(view: KioskView, change: ChangeWork): string | null {
+export function findBlockedReason(view: KioskView, change: ChangeController): string | null {
   if (view.connection !== 'selling') return messages.kiosks.blockedMajority;
   return change.state.kind === 'working' ? messages.kiosks.blockedWorking : null;
 }

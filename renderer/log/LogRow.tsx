@@ -4,7 +4,8 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import { COMMAND_TEXTS, eventName, type SiteTerms } from '../features/commandText';
 import { isAlarm } from '../features/notes';
 import { messages } from '../messages';
-import { logTime } from '../ui/format';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { formatTimestamp } from '../ui/format';
 
 /** Request ids that a window, a kiosk or its print queue made up. They say nothing to a reader, so they are only a tooltip. */
 const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;
@@ -29,7 +30,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
         {first !== undefined && (
           <>
             <span>{messages.log.kiosk(first.kiosk)}</span>
-            <span className="quiet">{logTime(first.at, terms.timeZone)}</span>
+            <span className="quiet">{formatTimestamp(first.at, terms.timeZone)}</span>
           </>
         )}
       </span>
@@ -81,25 +82,31 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }):
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {
     case 'no-op':
-      return <Words quiet>{messages.log.noOp}</Words>;
+      return <EntryLabel quiet>{messages.log.noOp}</EntryLabel>;
     case 'founding':
-      return <Words>{messages.log.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</Words>;
+      return (
+        <EntryLabel>{messages.log.founding(members, (entry.events ?? []).map(({ id }) => eventName(id, terms)).join(', '))}</EntryLabel>
+      );
     case 'configuration':
-      return <Words>{messages.log.configuration(messages.log.change(entry.commands[0]?.change ?? ''), members, entry.inForce ?? 0)}</Words>;
+      return (
+        <EntryLabel>
+          {messages.log.configuration(messages.log.change(entry.commands[0]?.change ?? ''), members, entry.inForce ?? 0)}
+        </EntryLabel>
+      );
     case 'recovery':
-      return <Words bad>{messages.log.recovery(entry.generation ?? 0, members)}</Words>;
+      return <EntryLabel bad>{messages.log.recovery(entry.generation ?? 0, members)}</EntryLabel>;
     case 'version':
-      return <Words quiet>{messages.log.version(entry.version ?? 0)}</Words>;
+      return <EntryLabel quiet>{messages.log.version(entry.version ?? 0)}</EntryLabel>;
     case 'batch':
       return entry.commands[0] === undefined ? (
-        <Words quiet>{messages.log.time}</Words>
+        <EntryLabel quiet>{messages.log.time}</EntryLabel>
       ) : (
         <CommandText command={entry.commands[0]} terms={terms} />
       );
   }
 }
 
-function Words({ quiet = false, bad = false, children }: { quiet?: boolean; bad?: boolean; children: string }) {
+function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean; bad?: boolean; children: string }) {
   return (
     <span className="log-command">
       {quiet ? <span className="quiet">{children}</span> : <strong className={bad ? 'log-bad' : ''}>{children}</strong>}
@@ -126,5 +133,35 @@ export function CommandText({ command, terms }: { command: LoggedCommand; terms:
         </span>
       )}
     </span>
+  );
+}
+
+interface LogDetailsProps {
+  readonly entry: LogEntryView;
+  readonly terms: SiteTerms;
+  readonly onPrint: (sale: string) => void;
+  readonly onClose: () => void;
+}
+
+/** All commands in one slot. */
+export function LogDetails({ entry, terms, onPrint, onClose }: LogDetailsProps) {
+  return (
+    <Dialog title={messages.log.detailsTitle(entry.slot)} onClose={onClose}>
+      <ol className="details">
+        {entry.commands.map((command, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and may hold one request twice
+          <li key={index} className="details-row">
+            <span className="log-text">
+              <CommandText command={command} terms={terms} />
+              <span className="quiet request">
+                {messages.log.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} · {command.clerk}
+              </span>
+            </span>
+            <PrintButton command={command} onPrint={onPrint} />
+          </li>
+        ))}
+      </ol>
+      <DialogActions close={messages.log.close} onClose={onClose} />
+    </Dialog>
   );
 }

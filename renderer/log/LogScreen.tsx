@@ -6,10 +6,9 @@ import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import { messages } from '../messages';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { errorToFault, FaultText } from '../ui/Fault';
+import { ErrorText, toDisplayError } from '../ui/errors';
 import { foldedRows, listedRows } from './folds';
-import { LogDetails } from './LogDetails';
-import { FoldRow, LogRow } from './LogRow';
+import { FoldRow, LogDetails, LogRow } from './LogRow';
 import { LogState } from './LogState';
 import { LogTools } from './LogTools';
 import { anchorFor, logWindow } from './logWindow';
@@ -60,9 +59,9 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
   const top = rows.scrollOffset ?? 0;
   const [scrolled, setScrolled] = useState({ to: 0, by: 0 });
   if (top !== scrolled.to) setScrolled({ to: top, by: Math.abs(top - scrolled.to) });
-  const isFlying = rows.isScrolling && scrolled.by > items.length * ROW_PX;
+  const isScrollingFast = rows.isScrolling && scrolled.by > items.length * ROW_PX;
   const pages = useLog(
-    (isFlying ? [] : items).map(({ index }) => listed.slotsAt(index).to),
+    (isScrollingFast ? [] : items).map(({ index }) => listed.slotsAt(index).to),
     log,
     setLog,
   );
@@ -106,7 +105,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
     list.current?.scrollTo({ top: 0 });
   };
   const failure = pages.error ?? filter.error;
-  const error = failure && errorToFault(failure);
+  const error = failure && toDisplayError(failure);
 
   return (
     <div className="log">
@@ -131,7 +130,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
       {error !== null && (
         <p className="job job-bad" role="alert">
           <CircleAlert aria-hidden="true" />
-          <FaultText fault={{ ...error, words: () => `${messages.log.failed}: ${error.words()}` }} />
+          <ErrorText error={{ ...error, format: () => `${messages.log.failed}: ${error.format()}` }} />
           <button type="button" className="button" onClick={pages.error === null ? filter.retry : pages.retry}>
             {messages.log.retry}
           </button>

@@ -1,15 +1,15 @@
 import type { KioskView } from '../../shared/api/service';
-import { siteTime } from '../api/siteTime';
-import { isMember } from '../features/standing';
-import { offered } from '../features/stock';
+import { siteTime } from '../api/clock';
+import { isMember } from '../features/members';
+import { eventsOnSale } from '../features/stock';
 import { messages } from '../messages';
-import { number } from '../ui/format';
+import { formatNumber } from '../ui/format';
 import type { Freshness } from './useFreshness';
 
 /** The state after the log: members, leader, last applied slot, tickets left. */
 export function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | null }) {
   const members = view.kiosks.filter(isMember).map(({ id }) => id);
-  const onSale = offered(view.events, siteTime());
+  const onSale = eventsOnSale(view.events, siteTime());
   return (
     <section className="log-state" aria-label={messages.log.state}>
       <span className="chip">{messages.log.members(members.join(' '))}</span>
@@ -24,7 +24,7 @@ export function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | 
       <ul className="log-stock" aria-label={messages.sell.events} tabIndex={0}>
         {[...onSale, ...view.events.filter((event) => !onSale.includes(event))].map(({ id, name, remaining, capacity }) => (
           <li key={id}>
-            <span>{name}</span> <strong>{messages.sell.left(number(remaining), number(capacity))}</strong>
+            <span>{name}</span> <strong>{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
           </li>
         ))}
       </ul>

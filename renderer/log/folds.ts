@@ -1,13 +1,13 @@
 import type { LogEntryView } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
-import type { Range } from './logFilter';
 import type { LogWindow } from './logWindow';
+import type { Range } from './useLogFilter';
 
 /** Runs of no-ops, newest first. Each takes one row of the list: a membership change alone is followed by ALPHA no-ops. */
 export type Folds = readonly Range[];
 
 /** Adds the no-ops among these entries. Runs that touch become one. */
-export function withNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slot' | 'kind'>[]): Folds {
+export function addNoOps(folds: Folds, entries: readonly Pick<LogEntryView, 'slot' | 'kind'>[]): Folds {
   const found = entries.filter(({ kind }) => kind === 'no-op').map(({ slot }) => ({ from: slot, to: slot }));
   const merged: { from: Slot; to: Slot }[] = [];
   for (const { from, to } of [...folds, ...found].sort((a, b) => b.to - a.to)) {

@@ -8,12 +8,12 @@ const ASK_AGAIN_MS = 1_000;
 export type Freshness = NonNullable<Result<'freshness'>>;
 
 /** Checked regularly while the screen is open; null before the first answer. */
-export function useFreshness(looking: boolean): Freshness | null {
+export function useFreshness(enabled: boolean): Freshness | null {
   const { data = null } = useQuery({
     ...routeQuery('freshness'),
     // The key changes with `looking`, which drops the old result before polling starts again.
-    queryKey: ['freshness', looking],
-    enabled: looking,
+    queryKey: ['freshness', enabled],
+    enabled: enabled,
     staleTime: 'static',
     refetchInterval: ASK_AGAIN_MS,
   });

@@ -2,7 +2,7 @@ import { queryOptions, replaceEqualDeep, useQueries } from '@tanstack/react-quer
 import type { Slot } from '../../shared/ballot';
 import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
-import { type Folds, withNoOps } from './folds';
+import { addNoOps, type Folds } from './folds';
 
 /** Entries per page. */
 const PAGE = 100;
@@ -33,7 +33,7 @@ export function useLog(slots: readonly Slot[], shape: LogShape, setShape: (shape
   const error = results.find(({ isError }) => isError)?.error ?? null;
   const revealed = replaceEqualDeep(shape, {
     firstSlot: results.toSorted((a, b) => b.dataUpdatedAt - a.dataUpdatedAt)[0]?.data?.firstSlot ?? shape.firstSlot,
-    folds: withNoOps(
+    folds: addNoOps(
       shape.folds,
       pages.flatMap(({ entries }) => entries),
     ),

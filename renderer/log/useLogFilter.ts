@@ -1,8 +1,63 @@
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import type { LogEntryView } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
-import { afterRange, nextRange, type Scan, startScan } from './logFilter';
+
+/** A search for an event's entries in the committed log: what was read, and what was found. */
+export interface Scan {
+  readonly event: string;
+  /** Matching slots, newest first. */
+  readonly matches: readonly Slot[];
+  /** The slots [low, high] have been read; none if low > high. */
+  readonly low: Slot;
+  readonly high: Slot;
+}
+
+/** Slots to read next, inclusive. */
+export interface Range {
+  readonly from: Slot;
+  readonly to: Slot;
+}
+
+/** Starts at the newest entry. */
+export function startScan(event: string, applied: Slot): Scan {
+  return { event, matches: [], low: applied + 1, high: applied };
+}
+
+/**
+ * What to read next, at most `page` slots: first new entries, then older ones until there are `rows` matches and slot `until` is reached.
+ * Null if there is enough.
+ */
+export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, page: number, rows: number, until: Slot): Range | null {
+  if (applied > scan.high) return { from: scan.high + 1, to: Math.min(applied, scan.high + page) };
+  const enough = scan.matches.length >= rows && scan.low <= until;
+  if (enough || scan.low <= firstSlot) return null;
+  return { from: Math.max(firstSlot, scan.low - page), to: scan.low - 1 };
+}
+
+/** Adds the entries of `range`, oldest first. */
+export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryView[]): Scan {
+  const found = entries
+    .filter((entry) => concerns(entry, scan.event))
+    .map(({ slot }) => slot)
+    .reverse();
+  if (range.from === scan.high + 1)
+    return { ...scan, matches: [...found, ...scan.matches], high: range.to, low: Math.min(scan.low, range.from) };
+  if (range.to === scan.low - 1) return { ...scan, matches: [...scan.matches, ...found], low: range.from };
+  // Two drawings may have read the same range. Ignore the second result.
+  return scan;
+}
+
+/** Whether an entry is about this event. */
+export function concerns(entry: LogEntryView, event: string): boolean {
+  if (entry.events?.some(({ id }) => id === event)) return true;
+  const named = (items: readonly { readonly event: string }[] = []) => items.some((item) => item.event === event);
+  return entry.commands.some(({ event: own, items, result }) => {
+    const reported = result.sales?.flatMap((sale) => sale.items);
+    return own === event || [items, result.items, result.lent, result.freed, result.heldBack, reported].some(named);
+  });
+}
 
 /** Most entries per request. */
 const PAGE = 500;

@@ -3,18 +3,18 @@ import { type ReactNode, useRef } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
-import { acknowledge, checkingText, useAction } from '../api/useAction';
 import { COMMAND_TEXTS } from '../features/commandText';
 import { isOffline } from '../features/offline';
 import { saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
+import { acknowledge, checkingText, useAction } from '../features/useAction';
 import { refundedText } from '../features/VoidDialog';
-import { singleTap } from '../input/singleTap';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { FaultLine, FaultText, refusalFault } from '../ui/Fault';
-import { logTime, money } from '../ui/format';
+import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
+import { formatMoney, formatTimestamp } from '../ui/format';
 import type { OpenSales } from './useOpenSales';
 
 const NOTHING: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
@@ -93,9 +93,9 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : outcomeText(action, view.site.currency)}
         </span>
-        <FaultLine fault={cancel.fault} className="open-said" />
+        <ErrorLine error={cancel.error} className="open-warning" />
         <span className="quiet">
-          {logTime(command.at, view.site.timeZone)} · {clerks.find(({ id }) => id === command.clerk)?.name ?? command.clerk}
+          {formatTimestamp(command.at, view.site.timeZone)} · {clerks.find(({ id }) => id === command.clerk)?.name ?? command.clerk}
         </span>
       </div>
       <div className="open-actions">
@@ -134,13 +134,13 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
     return response.op === 'buy' && response.reason === 'cancelled' ? (
       messages.result.cancelledText
     ) : (
-      <FaultText fault={refusalFault(response)} />
+      <ErrorText error={refusalError(response)} />
     );
   switch (response.op) {
     case 'buy': {
       const { sale, items, tickets, total, payment } = response;
-      const change = payment.change > 0 ? ` · ${messages.result.changeDue} ${money(payment.change, currency)}` : '';
-      return `${saleText(sale, items, tickets)} · ${money(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
+      const change = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
+      return `${saleText(sale, items, tickets)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${change}`;
     }
     case 'void':
       return <strong>{refundedText(response.refund.cash, response.refund.card, currency)}</strong>;
@@ -148,7 +148,7 @@ function outcomeText({ response, cancelling }: ActionView, currency: string): Re
       return messages.gate.done[response.action] + (response.check === null ? '' : ` · ${messages.gate.checkId(response.check)}`);
     case 'shift':
       return response.closed
-        ? `${messages.shift.z(response.closed.z)} · ${messages.shift.difference} ${money(response.closed.difference, currency)}`
+        ? `${messages.shift.z(response.closed.z)} · ${messages.shift.difference} ${formatMoney(response.closed.difference, currency)}`
         : messages.actions.doneText;
     default:
       return messages.actions.doneText;

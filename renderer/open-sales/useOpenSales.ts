@@ -4,7 +4,7 @@ import type { ActionView } from '../../shared/api/actions';
 import type { ElsewhereSale } from '../../shared/api/printing';
 import type { SaleRef } from '../../shared/api/service';
 import { routeQuery } from '../api/queries';
-import { useUnwatchedActions } from '../api/useAction';
+import { useUnwatchedActions } from '../features/useAction';
 
 export interface OpenSales {
   readonly actions: readonly ActionView[];

@@ -5,13 +5,13 @@ import type { TicketDocument } from '../../shared/api/ipc';
 import { asksClerk, isOnItsWay, PAPERS, type PrintChoice, type PrintJobView, type PrintQueueView } from '../../shared/api/printing';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
-import { mayBeOnPaper, type PrintStage, printStage } from '../features/printStage';
+import { OpenButton } from '../features/OpenButton';
+import { mayHavePrinted, type PrintStage, printStage } from '../features/printStage';
 import { messages } from '../messages';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { errorToFault, type Fault, FaultText } from '../ui/Fault';
-import { OpenButton } from '../ui/OpenButton';
-import { jobTrouble, printerCalled, printerName } from './PrintJobRow';
+import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';
@@ -37,11 +37,11 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const [ids, setIds] = useState<readonly string[]>([]);
   /** The previews at the time of the order. Later ones would show the next copy. */
   const [ordered, setOrdered] = useState<ReadonlyMap<string, string>>(new Map());
-  const [refusal, setError] = useState<Fault | null>(null);
+  const [refusal, setError] = useState<DisplayError | null>(null);
   const action = useRef<HTMLButtonElement>(null);
   /** An order is being sent. A second tap must not print again. */
   const ordering = useRef(false);
-  const fail = (why: unknown) => setError(errorToFault(why));
+  const fail = (why: unknown) => setError(toDisplayError(why));
 
   const jobs = queue.jobs.filter(({ id }) => ids.includes(id));
   const stage = printStage(jobs, ids.length);
@@ -55,7 +55,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
     placeholderData: keepPreviousData,
   });
   const tickets = previews.data ?? null;
-  const error = refusal ?? (previews.error && errorToFault(previews.error));
+  const error = refusal ?? (previews.error && toDisplayError(previews.error));
   // Enter first prints, then closes. The focus is on that button.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the focus follows what the button does
   useLayoutEffect(() => {
@@ -84,14 +84,14 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const receipts = view?.receipts ?? 0;
   const refunded = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
   const receiptOnItsWay = jobs.some((job) => job.kind === 'receipt' && isOnItsWay(job));
-  const perhaps = jobs.filter(mayBeOnPaper);
+  const unconfirmed = jobs.filter(mayHavePrinted);
   /** The clerk has to say first what was printed. */
-  const saysSo = stage === 'trouble' && perhaps.length > 0;
+  const needsConfirmation = stage === 'trouble' && unconfirmed.length > 0;
   const closes = stage === 'printed' || stage === 'under_way';
   /** Everything was printed. */
   const allPrinted = () => {
     setError(null);
-    const responses = perhaps.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
+    const responses = unconfirmed.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));
     Promise.all(responses).catch(fail);
   };
 
@@ -135,7 +135,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             ))}
           </select>
         </label>
-        {!saysSo && (
+        {!needsConfirmation && (
           <button type="button" className="button" disabled={tickets === null || receiptOnItsWay} onClick={() => order({ receipt: true })}>
             <Receipt aria-hidden="true" />
             {receipts === 0 ? messages.print.receipt : messages.print.receiptCopy(receipts)}
@@ -166,7 +166,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
             <button type="button" className="button" onClick={onClose}>
               {messages.print.later}
             </button>
-            {saysSo && (
+            {needsConfirmation && (
               <button type="button" className="button" onClick={allPrinted}>
                 {messages.print.alreadyPrinted}
               </button>
@@ -243,25 +243,25 @@ interface JobLineProps {
   readonly jobs: readonly PrintJobView[];
   readonly stage: PrintStage;
   readonly queue: PrintQueueView;
-  readonly error: Fault | null;
+  readonly error: DisplayError | null;
   readonly onError: (error: unknown) => void;
 }
 
 /** Progress in one line. */
 function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   const asking = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(asksClerk);
-  const trouble = error ?? (asking === undefined ? null : jobTrouble(asking, queue.printers));
-  if (trouble !== null) {
+  const problem = error ?? (asking === undefined ? null : findJobError(asking, queue.printers));
+  if (problem !== null) {
     return (
       <p className="job job-bad" role="alert" data-testid="print-job" data-stage={stage}>
         <CircleAlert aria-hidden="true" />
-        <FaultText fault={trouble} />
+        <ErrorText error={problem} />
       </p>
     );
   }
   const [first] = jobs;
   if (first === undefined) return null;
-  const printer = printerCalled(first.printer, queue.printers);
+  const printer = findPrinterName(first.printer, queue.printers);
   const count = (some: readonly PrintJobView[]) => some.reduce((sum, { tickets }) => sum + tickets.length, 0);
   if (stage === 'look') {
     const given = jobs.filter(asksClerk);
@@ -282,7 +282,7 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
       </p>
     );
   }
-  const waiting = jobs.map((job) => jobTrouble(job, queue.printers)).find((why) => why !== null);
+  const waiting = jobs.map((job) => findJobError(job, queue.printers)).find((why) => why !== null);
   const done = count(jobs.filter(({ state }) => state === 'done'));
   return (
     <p className={`job ${waiting === undefined ? '' : 'job-waits'}`} role="status" data-testid="print-job" data-stage={stage}>
@@ -290,7 +290,7 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
       {waiting === undefined ? (
         <span>{first.kind === 'receipt' ? messages.print.printing : messages.print.progress(done, count(jobs), printer)}</span>
       ) : (
-        <FaultText fault={waiting} />
+        <ErrorText error={waiting} />
       )}
     </p>
   );

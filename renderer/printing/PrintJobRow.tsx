@@ -4,19 +4,19 @@ import type { KioskView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
+import { OpenButton } from '../features/OpenButton';
 import { severalEvents } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
-import { errorToFault, type Fault, FaultText } from '../ui/Fault';
-import { logTime } from '../ui/format';
-import { OpenButton } from '../ui/OpenButton';
+import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { formatTimestamp } from '../ui/format';
 
 export function printerName({ name, label }: Pick<PrinterView, 'name' | 'label'>): string {
   return name === null ? messages.print.folder : label;
 }
 
 /** The label of a job's printer. */
-export function printerCalled(name: string | null, printers: readonly PrinterView[]): string {
+export function findPrinterName(name: string | null, printers: readonly PrinterView[]): string {
   return printerName(printers.find((printer) => printer.name === name) ?? { name, label: name ?? '' });
 }
 
@@ -28,13 +28,13 @@ function detailText({ reason, detail }: PrintJobView): string {
 }
 
 /** Why a job waits, has failed or is unknown, and what to do; null for nothing. */
-export function jobTrouble(job: PrintJobView, printers: readonly PrinterView[]): Fault | null {
+export function findJobError(job: PrintJobView, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
-  if (reason !== null) return { code: reason, words: () => messages.print.reasons[reason](detailText(job)) };
+  if (reason !== null) return { code: reason, format: () => messages.print.reasons[reason](detailText(job)) };
   const printer = printers.find(({ name }) => name === job.printer);
   if (!isOnItsWay(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
   const { state } = printer;
-  return { code: state, words: () => `${messages.print.printerStates[state]}. ${messages.print.remedies[state]}` };
+  return { code: state, format: () => `${messages.print.printerStates[state]}. ${messages.print.remedies[state]}` };
 }
 
 /** The ticket numbers. Several events have the same numbers, so then only how many. */
@@ -51,12 +51,12 @@ interface PrintJobRowProps {
 
 /** A print job with its state and possible actions. */
 export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
-  const [said, setSaid] = useState<Fault | null>(null);
+  const [error, setError] = useState<DisplayError | null>(null);
   const [voiding, setVoiding] = useState(false);
   const sale = useSaleView(voiding ? job.sale : null);
-  const fail = (error: unknown) => setSaid(errorToFault(error));
-  const response = (word: PrintAnswerKind) => call('printAnswer', { id: job.id, answer: word }).then(() => setSaid(null), fail);
-  const trouble = jobTrouble(job, printers);
+  const fail = (error: unknown) => setError(toDisplayError(error));
+  const response = (answer: PrintAnswerKind) => call('printAnswer', { id: job.id, answer }).then(() => setError(null), fail);
+  const problem = findJobError(job, printers);
   const copy = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
   return (
@@ -67,23 +67,23 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
           {copy > 0 && ` · ${messages.print.copy(copy)}`}
         </strong>
         <span>
-          {messages.print.of(job.sale, printerCalled(job.printer, printers))} · {logTime(job.at, view.site.timeZone)}
+          {messages.print.of(job.sale, findPrinterName(job.printer, printers))} · {formatTimestamp(job.at, view.site.timeZone)}
         </span>
-        {trouble !== null && (
-          <span className="open-said">
-            <FaultText fault={trouble} />
+        {problem !== null && (
+          <span className="open-warning">
+            <ErrorText error={problem} />
           </span>
         )}
         {job.file !== null && <span className="quiet print-file">{messages.print.file(job.file)}</span>}
-        {said !== null && (
-          <span className="open-said" role="alert">
-            <FaultText fault={said} />
+        {error !== null && (
+          <span className="open-warning" role="alert">
+            <ErrorText error={error} />
           </span>
         )}
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={fail} />}
-        <JobActions job={job} claimed={claimed} onResponse={(word) => void response(word)} onVoid={() => setVoiding(true)} />
+        <JobActions job={job} claimed={claimed} onResponse={(answer) => void response(answer)} onVoid={() => setVoiding(true)} />
       </div>
       {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(false)} />}
     </li>
@@ -93,13 +93,13 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
 interface JobActionsProps {
   readonly job: PrintJobView;
   readonly claimed: boolean;
-  readonly onResponse: (word: PrintAnswerKind) => void;
+  readonly onResponse: (answer: PrintAnswerKind) => void;
   readonly onVoid: () => void;
 }
 
 function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
-  const action = (word: PrintAnswerKind, label: string, primary = false) => (
-    <button type="button" className={`button ${primary ? 'button-primary' : ''}`} onClick={() => onResponse(word)}>
+  const action = (answer: PrintAnswerKind, label: string, primary = false) => (
+    <button type="button" className={`button ${primary ? 'button-primary' : ''}`} onClick={() => onResponse(answer)}>
       {label}
     </button>
   );

@@ -5,7 +5,7 @@ import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
+import { ErrorLine } from '../ui/errors';
 import { Segmented } from '../ui/Segmented';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
@@ -98,7 +98,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
           );
         })}
       </ul>
-      <FaultLine fault={choose.error} />
+      <ErrorLine error={choose.error} />
       <Segmented
         label={messages.print.paper}
         value={choice.paper}

@@ -6,7 +6,7 @@ import type { SalesReport } from '../../shared/api/reports';
 import { centsPerUnit } from '../../shared/domain/money';
 import { useSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 import { type Bars, tickTexts, toBars } from './hours';
 
 const HEIGHT_PX = 220;
@@ -52,15 +52,15 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     dark.addEventListener('change', redraw);
     // Always print with the light colours: those for the dark theme would be white on white.
     const { dataset } = document.documentElement;
-    const worn = dataset.theme;
+    const previousTheme = dataset.theme;
     const onPaper = () => {
       dataset.theme = 'light';
       chart.setSize({ width: PAPER_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
     const onScreen = () => {
-      if (worn === undefined) delete dataset.theme;
-      else dataset.theme = worn;
+      if (previousTheme === undefined) delete dataset.theme;
+      else dataset.theme = previousTheme;
       chart.setSize({ width: element.clientWidth, height: HEIGHT_PX });
       redraw();
     };
@@ -129,7 +129,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
         side: 1,
         size: 90,
         grid: { show: false },
-        values: (_chart, ticks) => ticks.map((tick) => money(Math.round(tick * centsPerUnit(currency)), currency, true)),
+        values: (_chart, ticks) => ticks.map((tick) => formatMoney(Math.round(tick * centsPerUnit(currency)), currency, true)),
       },
     ],
   };

@@ -3,15 +3,14 @@ import { useState } from 'react';
 import type { ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { dateInput } from '../../shared/domain/day';
+import { siteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
-import { siteTime } from '../api/siteTime';
-import { useNow } from '../api/useNow';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, eventOptions, Picker } from '../features/Picker';
-import { DayField, resolveSpan, SPANS, type SpanChoice, spanChosen } from '../features/span';
+import { createPeriod, DayField, PERIOD_KINDS, type Period, resolvePeriod } from '../features/period';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
-import { dayText, fullDate, hourText, money, number } from '../ui/format';
+import { ErrorLine } from '../ui/errors';
+import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { Segmented } from '../ui/Segmented';
 import { HoursChart } from './HoursChart';
 import { ShareTable } from './ShareTable';
@@ -20,7 +19,7 @@ const CLOCK_MS = 30_000;
 
 /** Sales figures from the committed log, as charts and tables. */
 export function ReportsScreen({ view }: { view: KioskView }) {
-  const [time, setTime] = useState<SpanChoice>({ span: 'today', date: '' });
+  const [time, setTime] = useState<Period>({ span: 'today', date: '' });
   const [event, setEvent] = useState(ALL);
   const query = buildQuery(time, event, view.site.timeZone);
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
@@ -33,8 +32,8 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         <Segmented
           label={messages.sales.period}
           value={time.span}
-          options={SPANS.map((value) => ({ value, label: messages.sales.spans[value] }))}
-          onChange={(span) => setTime(spanChosen(span, siteTime(), timeZone))}
+          options={PERIOD_KINDS.map((value) => ({ value, label: messages.sales.periods[value] }))}
+          onChange={(span) => setTime(createPeriod(span, siteTime(), timeZone))}
         />
         {time.span === 'day' && <DayField timeZone={view.site.timeZone} time={time} onTime={setTime} />}
         <Picker label={messages.sales.event} value={event} onValue={setEvent} all={messages.sales.all}>
@@ -45,25 +44,25 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           <PdfButton name={`report-${query.from === undefined ? time.span : dateInput(query.from, timeZone)}`} />
         </div>
       </div>
-      <FaultLine fault={error} />
+      <ErrorLine error={error} />
       {report === null && error === null && <p className="empty">{messages.state.loadingList}</p>}
       {report !== null && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
         <section className="reports-body printable" aria-label={messages.reports.title} tabIndex={0} data-testid="report">
           <header className="report-title">
             <h2>
-              {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : dayText(query.from, timeZone)}
+              {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : formatDate(query.from, timeZone)}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}
-              {messages.reports.asOf(fullDate(new Date(now).toISOString(), timeZone))}
+              {messages.reports.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
             </p>
           </header>
           <ul className="tiles">
-            <Tile label={messages.reports.revenue} value={money(report.totals.cents - report.totals.backCents, currency)} />
-            <Tile label={messages.reports.tickets} value={number(report.totals.tickets - report.totals.backTickets)} />
-            <Tile label={messages.reports.sales} value={number(report.totals.sales - report.totals.backSales)} />
-            <Tile label={messages.reports.back} value={money(report.totals.backCents, currency)} />
+            <Tile label={messages.reports.revenue} value={formatMoney(report.totals.cents - report.totals.backCents, currency)} />
+            <Tile label={messages.reports.tickets} value={formatNumber(report.totals.tickets - report.totals.backTickets)} />
+            <Tile label={messages.reports.sales} value={formatNumber(report.totals.sales - report.totals.backSales)} />
+            <Tile label={messages.reports.back} value={formatMoney(report.totals.backCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.backTickets === 0 ? (
             <div className="empty">
@@ -99,7 +98,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                 <ShareTable
                   title={messages.reports.perHour}
                   currency={currency}
-                  rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: hourText(row.from, timeZone) }))}
+                  rows={report.hours.map((row) => ({ ...row, key: String(row.from), name: formatHour(row.from, timeZone) }))}
                 />
                 <ShareTable
                   title={messages.reports.perKiosk}
@@ -129,9 +128,9 @@ function Tile({ label, value }: { label: string; value: string }) {
   );
 }
 
-function buildQuery(time: SpanChoice, event: string, timeZone: string): ReportQuery {
+function buildQuery(time: Period, event: string, timeZone: string): ReportQuery {
   return {
-    ...resolveSpan(time, siteTime(), timeZone),
+    ...resolvePeriod(time, siteTime(), timeZone),
     ...(event === ALL ? {} : { event }),
   };
 }

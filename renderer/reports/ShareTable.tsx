@@ -1,6 +1,6 @@
 import type { Figures } from '../../shared/api/reports';
 import { messages } from '../messages';
-import { money, number } from '../ui/format';
+import { formatMoney, formatNumber } from '../ui/format';
 
 interface Row extends Figures {
   readonly key: string;
@@ -49,9 +49,9 @@ export function ShareTable({ title, currency, rows, left }: ShareTableProps) {
                     <span style={{ width: `${Math.max(0, 100 * share)}%` }} />
                   </span>
                 </th>
-                <td>{number(tickets)}</td>
-                {left !== undefined && <td>{number(row.left ?? 0)}</td>}
-                <td>{money(cents, currency)}</td>
+                <td>{formatNumber(tickets)}</td>
+                {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
+                <td>{formatMoney(cents, currency)}</td>
               </tr>
             );
           })}

@@ -8,7 +8,7 @@ import { routeQuery, useSaleView } from '../api/queries';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 
 /** What is left to refund of cancelled events: a line with totals, and the list behind it. Nothing if there is none. */
 export function Refunds({ view }: { view: KioskView }) {
@@ -16,7 +16,7 @@ export function Refunds({ view }: { view: KioskView }) {
   const due = useRefunds(view);
   const { currency } = view.site;
   if (due === null || (due.sales === 0 && !listed)) return null;
-  const text = due.sales === 0 ? messages.refunds.none : messages.refunds.left(due.sales, due.tickets, money(due.total, currency));
+  const text = due.sales === 0 ? messages.refunds.none : messages.refunds.left(due.sales, due.tickets, formatMoney(due.total, currency));
   return (
     <section className="refunds-line" aria-label={messages.refunds.title} data-testid="refunds">
       <CalendarX aria-hidden="true" />
@@ -27,7 +27,7 @@ export function Refunds({ view }: { view: KioskView }) {
       {listed && (
         <Dialog title={messages.refunds.title} onClose={() => setListed(false)}>
           <p>
-            {text} {due.cash > 0 && messages.refunds.cash(money(due.cash, currency))}
+            {text} {due.cash > 0 && messages.refunds.cash(formatMoney(due.cash, currency))}
           </p>
           <RefundList due={due} view={view} />
           <DialogActions close={messages.refunds.close} onClose={() => setListed(false)} />
@@ -50,7 +50,7 @@ function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
             <li key={`${one.sale} ${one.event}`} className="open-row" data-testid="due-refund">
               <div className="open-text">
                 <strong>
-                  {money(one.total, view.site.currency)} · {messages.payment.kinds[one.payment]}
+                  {formatMoney(one.total, view.site.currency)} · {messages.payment.kinds[one.payment]}
                 </strong>
                 <span>
                   {[

@@ -5,8 +5,8 @@ import { ticketRanges } from '../../shared/i18n/ticketText';
 import { lineText } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
-import { logTime, money } from '../ui/format';
-import { CorrectDialog } from './CorrectDialog';
+import { formatMoney, formatTimestamp } from '../ui/format';
+import { CorrectPaymentDialog } from './CorrectPaymentDialog';
 
 interface SaleDetailsProps {
   readonly sale: SaleView;
@@ -25,7 +25,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
     <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head">
         <h3>
-          {messages.result.sale(sale.sale)} · {money(sale.total, currency)}
+          {messages.result.sale(sale.sale)} · {formatMoney(sale.total, currency)}
         </h3>
         <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
       </header>
@@ -42,7 +42,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
                   return some.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(some))} ${messages.sales.states[state]}`;
                 })}
               </span>
-              <strong className="details-amount">{money(item.price * item.tickets.length, currency)}</strong>
+              <strong className="details-amount">{formatMoney(item.price * item.tickets.length, currency)}</strong>
             </li>
           );
         })}
@@ -50,14 +50,14 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
       <dl className="facts">
         <Fact label={messages.sales.payment}>
           {payment.kind === 'split'
-            ? messages.payment.parts(money(payment.given, currency), money(sale.total - payment.given, currency))
+            ? messages.payment.parts(formatMoney(payment.given, currency), formatMoney(sale.total - payment.given, currency))
             : messages.payment.kinds[payment.kind]}
           {payment.kind === 'cash' &&
             payment.change > 0 &&
-            ` · ${messages.payment.both(money(payment.given, currency), money(payment.change, currency))}`}
-          {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${money(payment.rounding, currency)}`}
+            ` · ${messages.payment.both(formatMoney(payment.given, currency), formatMoney(payment.change, currency))}`}
+          {payment.rounding !== 0 && ` · ${messages.shift.rounding} ${formatMoney(payment.rounding, currency)}`}
         </Fact>
-        <Fact label={messages.sales.when}>{logTime(sale.at, timeZone)}</Fact>
+        <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
         <Fact label={messages.sales.clerk}>{name(sale.clerk)}</Fact>
         <Fact label={messages.sales.kiosk}>{messages.header.kiosk(sale.kiosk)}</Fact>
         {sale.unreported && (
@@ -69,8 +69,8 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
           <Fact key={slot} label={messages.sales.undone} wide>
             {[
               messages.sales.tickets(ticketRanges(items.flatMap(({ tickets }) => tickets)), items.flatMap(({ tickets }) => tickets).length),
-              money(total, currency),
-              logTime(at, timeZone),
+              formatMoney(total, currency),
+              formatTimestamp(at, timeZone),
               name(clerk),
               messages.header.kiosk(kiosk),
               ...(approver === null ? [] : [messages.sales.approver(name(approver))]),
@@ -96,7 +96,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
           )}
         </div>
       )}
-      {correcting && <CorrectDialog sale={sale} view={view} onClose={() => setCorrecting(false)} />}
+      {correcting && <CorrectPaymentDialog sale={sale} view={view} onClose={() => setCorrecting(false)} />}
       {voiding && <VoidDialog sale={sale} view={view} onClose={() => setVoiding(false)} />}
     </article>
   );

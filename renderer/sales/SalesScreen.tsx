@@ -3,22 +3,20 @@ import { useMemo, useRef, useState } from 'react';
 import { allows } from '../../shared/api/access';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { siteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
-import { siteTime } from '../api/siteTime';
 import { CsvButton } from '../features/ExportButton';
 import { saleText, soldText } from '../features/orderText';
 import { ALL, eventOptions, Picker } from '../features/Picker';
-import { DayField, resolveSpan, SPANS, type Span, type SpanChoice, spanChosen } from '../features/span';
-import { useScan } from '../input/useScan';
-import { useScannerField } from '../input/useScannerField';
+import { createPeriod, DayField, PERIOD_KINDS, type Period, type PeriodKind, resolvePeriod } from '../features/period';
+import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { FaultLine } from '../ui/Fault';
-import { logTime, money } from '../ui/format';
-import { type Chosen, onlyOne, shownSale } from './chosen';
+import { ErrorLine } from '../ui/errors';
+import { formatMoney, formatTimestamp } from '../ui/format';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
-import { type SearchFilter, useSearch } from './useSearch';
+import { type Chosen, type SearchFilter, shownSale, singleMatch, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 
@@ -29,7 +27,7 @@ interface SalesScreenProps {
 
 interface Filters {
   readonly text: string;
-  readonly time: SpanChoice;
+  readonly time: Period;
   readonly event: string;
   readonly clerk: string;
   readonly kiosk: string;
@@ -56,7 +54,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const shown = useSaleView(listed?.sale ?? null) ?? listed;
   const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
   useScan((text) => set({ text }));
-  const only = onlyOne(found, filters.text);
+  const only = singleMatch(found, filters.text);
   useEffect(() => {
     if (only !== null) setChosen({ sale: only, text: filters.text });
   }, [only, filters.text]);
@@ -93,9 +91,9 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <Picker
           label={messages.sales.period}
           value={filters.time.span}
-          onValue={(span) => set({ time: spanChosen(span as Span, siteTime(), view.site.timeZone) })}
+          onValue={(span) => set({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
         >
-          {SPANS.map((span) => ({ value: span, label: messages.sales.spans[span] }))}
+          {PERIOD_KINDS.map((span) => ({ value: span, label: messages.sales.periods[span] }))}
         </Picker>
         {filters.time.span === 'day' && <DayField timeZone={view.site.timeZone} time={filters.time} onTime={(time) => set({ time })} />}
         <Picker label={messages.sales.event} value={filters.event} onValue={(event) => set({ event })} all={messages.sales.all}>
@@ -123,7 +121,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         )}
       </div>
       <Refunds view={view} />
-      <FaultLine fault={search.error} />
+      <ErrorLine error={search.error} />
       <div className="sales-columns">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
         <section className="sales-list" aria-label={messages.sales.title} tabIndex={0} data-testid="sales" onScroll={search.keepRows}>
@@ -169,7 +167,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
   const { text, time, event, clerk, kiosk, payment, status } = filters;
   return {
-    ...resolveSpan(time, siteTime(), timeZone),
+    ...resolvePeriod(time, siteTime(), timeZone),
     ...(text.trim() === '' ? {} : { text: text.trim() }),
     ...(event === ALL ? {} : { event }),
     ...(clerk === ALL ? {} : { clerk }),
@@ -195,12 +193,12 @@ function SaleRow({ sale, view, chosen, onChoose }: SaleRowProps) {
         <span className="row-text">
           <strong className="row-what">{soldText(sale.items)}</strong>
           <span>
-            {saleText(sale.sale, sale.items, tickets)} · {logTime(sale.at, view.site.timeZone)}
+            {saleText(sale.sale, sale.items, tickets)} · {formatTimestamp(sale.at, view.site.timeZone)}
           </span>
           {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
         </span>
         <span className="row-amount">
-          <span>{money(sale.total, view.site.currency)}</span>
+          <span>{formatMoney(sale.total, view.site.currency)}</span>
           {sale.status === 'live' ? (
             <span className="row-kind">
               {messages.payment.kinds[sale.payment.kind]}

@@ -3,10 +3,10 @@ import { useRef } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import type { Hold } from '../../shared/commands/fields';
 import { lineText } from '../features/orderText';
-import { singleTap } from '../input/singleTap';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 import { type Cart, findPrice, withLine } from './cart';
 
 interface CartListProps {
@@ -48,8 +48,8 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
                   <span className="cart-event">{name}</span>
                 </span>
                 <span className="cart-price">
-                  {price !== null && price !== told && <del>{money(told * n, currency)}</del>}{' '}
-                  {price === null ? messages.cart.gone : money(price * n, currency)}
+                  {price !== null && price !== told && <del>{formatMoney(told * n, currency)}</del>}{' '}
+                  {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>
               </button>
               <button

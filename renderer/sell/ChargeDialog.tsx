@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 
 interface ChargeDialogProps {
   /** Cents. */
@@ -22,7 +22,7 @@ export function ChargeDialog({ amount, currency, warning, onApproved, onClose }:
     text.current?.focus();
   }, []);
   return (
-    <Dialog title={messages.payment.charge(money(amount, currency))} onClose={onClose}>
+    <Dialog title={messages.payment.charge(formatMoney(amount, currency))} onClose={onClose}>
       {warning !== null && <p className="dialog-warning">{warning}</p>}
       <p className="charge" ref={text} tabIndex={-1}>
         {messages.payment.chargeText}

@@ -1,16 +1,16 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/api/responses';
 import { eventPhase } from '../../shared/domain/eventTimes';
-import { siteTime } from '../api/siteTime';
+import { siteTime } from '../api/clock';
 import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
-import { eventDate, fullDate, number } from '../ui/format';
+import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 
 interface EventTileProps {
   readonly event: EventState;
   readonly timeZone: string;
   /** The count is that of this kiosk's reserve. */
-  readonly alone: boolean;
+  readonly offline: boolean;
   /** A warning about tickets at kiosks that are cut off. */
   readonly away: string | null;
   readonly selected: boolean;
@@ -18,7 +18,7 @@ interface EventTileProps {
 }
 
 /** An event in the form of a ticket: the date on the stub, the name and the number of tickets left on the main part. */
-export function EventTile({ event, timeZone, alone: offline, away, selected, onSelect }: EventTileProps) {
+export function EventTile({ event, timeZone, offline, away, selected, onSelect }: EventTileProps) {
   const stock = stockLevel(event);
   const phase = eventPhase(event, siteTime());
   return (
@@ -52,10 +52,10 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
       </span>
     );
   }
-  const { month, day, when } = eventDate(starts, timeZone, new Date(siteTime()));
+  const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()));
   return (
     <span className="event-stub">
-      <span className="unseen">{fullDate(starts, timeZone)}</span>
+      <span className="unseen">{formatFullDate(starts, timeZone)}</span>
       <span className="event-month" aria-hidden="true">
         {month}
       </span>
@@ -71,15 +71,15 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
 
 function stockText({ remaining, capacity, cancelled }: EventState, stock: Stock, offline: boolean): string {
   if (cancelled) return messages.events.phases.cancelled;
-  if (offline && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(number(remaining));
+  if (offline && stock !== 'closed') return remaining === 0 ? messages.reserve.noneLeft : messages.reserve.left(formatNumber(remaining));
   switch (stock) {
     case 'sold_out':
       return messages.sell.soldOut;
     case 'closed':
       return messages.sell.closed;
     case 'low':
-      return messages.sell.low(number(remaining));
+      return messages.sell.low(formatNumber(remaining));
     case 'plenty':
-      return messages.sell.left(number(remaining), number(capacity));
+      return messages.sell.left(formatNumber(remaining), formatNumber(capacity));
   }
 }

@@ -4,7 +4,7 @@ import { inCoins } from '../../shared/domain/money';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { money, narrowMoney } from '../ui/format';
+import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, likelyCash, type Tender } from './tender';
 
 /** Number of notes in a row next to "exact" and "other", by the length of the longest one. */
@@ -27,7 +27,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   const [typing, setTyping] = useState(false);
   // An empty cart shows the smallest notes, so that the row has no holes.
   const likely = likelyCash(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
-  const letters = Math.max(...likely.map((note) => money(note, currency, true).length));
+  const letters = Math.max(...likely.map((note) => formatMoney(note, currency, true).length));
   const room = NOTES_SHOWN.find((shown) => letters <= shown.letters)?.notes ?? 1;
   const notes = likely.slice(0, room);
   const given = tender.kind === 'cash' ? tender.given : null;
@@ -68,10 +68,10 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
               type="button"
               className={`choice payment-note-${index + 1}`}
               aria-pressed={given === note}
-              aria-label={messages.payment.givenAmount(money(note, currency))}
+              aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
-              {narrowMoney(note, currency, true)}
+              {formatNarrowMoney(note, currency, true)}
             </button>
           ))}
           <button
@@ -81,7 +81,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
             aria-label={messages.payment.other}
             onClick={() => setTyping(true)}
           >
-            {other ? narrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
+            {other ? formatNarrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
           </button>
         </fieldset>
       )}
@@ -92,7 +92,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
             {messages.payment.allByCard}
           </button>
           <button type="button" className="choice" aria-pressed={part > 0} onClick={() => setTyping(true)}>
-            {part > 0 ? messages.payment.inCash(money(part, currency)) : messages.payment.partInCash}
+            {part > 0 ? messages.payment.inCash(formatMoney(part, currency)) : messages.payment.partInCash}
           </button>
         </fieldset>
       )}
@@ -135,7 +135,7 @@ function GivenDialog({ due, currency, onGiven, onClose }: GivenDialogProps) {
   return (
     <Dialog title={messages.payment.given} onClose={onClose}>
       <p className="given-total">
-        {messages.sell.total} <strong>{money(due, currency)}</strong>
+        {messages.sell.total} <strong>{formatMoney(due, currency)}</strong>
       </p>
       <form
         className="form form-beside"
@@ -147,7 +147,9 @@ function GivenDialog({ due, currency, onGiven, onClose }: GivenDialogProps) {
       >
         <AmountPad label={messages.payment.given} cents={cents} currency={currency} onCents={setCents} />
         <p className="given-change">
-          {short ? messages.payment.missing(money(due - cents, currency)) : messages.payment.change(money(cents - due, currency))}
+          {short
+            ? messages.payment.missing(formatMoney(due - cents, currency))
+            : messages.payment.change(formatMoney(cents - due, currency))}
         </p>
       </form>
       <DialogActions close={messages.payment.cancel} onClose={onClose}>
@@ -173,7 +175,7 @@ function PartDialog({ total, currency, onPart, onClose }: PartDialogProps) {
   return (
     <Dialog title={messages.payment.partInCash} onClose={onClose}>
       <p className="given-total">
-        {messages.sell.total} <strong>{money(total, currency)}</strong>
+        {messages.sell.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
       <form
         className="form form-beside"
@@ -184,7 +186,7 @@ function PartDialog({ total, currency, onPart, onClose }: PartDialogProps) {
         }}
       >
         <AmountPad label={messages.payment.partInCash} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">{messages.payment.charge(money(Math.max(0, total - cents), currency))}</p>
+        <p className="given-change">{messages.payment.charge(formatMoney(Math.max(0, total - cents), currency))}</p>
       </form>
       <DialogActions close={messages.payment.cancel} onClose={onClose}>
         <button type="submit" form="part" className="button button-primary" disabled={!fits}>

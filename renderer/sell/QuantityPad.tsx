@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { messages } from '../messages';
 import { eraseDigit, QUICK_QUANTITIES, quickQuantity, typeDigit } from './quantity';
-import type { OrderDesk } from './useOrder';
+import type { OrderEditor } from './useOrder';
 
 const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
 /** Number of tickets: quick buttons, a keypad, or the keyboard. */
-export function QuantityPad({ event, category, quantity, setQuantity }: OrderDesk) {
+export function QuantityPad({ event, category, quantity, setQuantity }: OrderEditor) {
   const [keypad, setKeypad] = useState(false);
   const most = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
   const type = (digit: number) => setQuantity((old) => typeDigit(old, digit));

@@ -3,16 +3,16 @@ import type { KioskView } from '../../shared/api/service';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
-import { isOffline, leftHere } from '../features/offline';
+import { isOffline, localTicketsLeft } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
 import { withHeld } from '../features/stock';
-import { singleTap } from '../input/singleTap';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
-import { FaultText, refusalFault } from '../ui/Fault';
-import { money } from '../ui/format';
+import { ErrorText, refusalError } from '../ui/errors';
+import { formatMoney } from '../ui/format';
 import { type Cart, countTickets } from './cart';
-import { reducedOffer, type SaleState } from './sale';
+import { reducedOffer, type SaleState } from './useSale';
 
 /** Longer amounts get a smaller font. */
 const AMOUNT_LETTERS = 7;
@@ -68,7 +68,7 @@ function Content({
   const offline = isOffline(view);
   switch (state.kind) {
     case 'idle':
-      if (offline ? leftHere(view) === 0 : view.connection !== 'selling')
+      if (offline ? localTicketsLeft(view) === 0 : view.connection !== 'selling')
         return (
           <>
             <h2>{messages.result.notNow}</h2>
@@ -88,7 +88,7 @@ function Content({
           <Head icon={Hourglass} title={messages.result.selling} />
           <p>{offline ? messages.reserve.saving : messages.result.sellingHint}</p>
           <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
           </p>
         </>
       );
@@ -101,7 +101,7 @@ function Content({
             {messages.result.cancelSale}
           </button>
           <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
           </p>
         </>
       );
@@ -111,7 +111,7 @@ function Content({
           <Head icon={Hourglass} title={messages.result.cancelling} />
           <p>{messages.result.cancellingText}</p>
           <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
           </p>
         </>
       );
@@ -121,7 +121,7 @@ function Content({
           <Head icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
           <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {money(state.pending.order.expects, currency)}
+            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
           </p>
           <button type="button" className="button" onClick={onDismiss}>
             {messages.result.dismiss}
@@ -136,14 +136,14 @@ function Content({
       return (
         <>
           <Head icon={CircleCheckBig} title={messages.result.sold} />
-          {change > 0 && <Cash label={messages.result.changeDue} amount={money(change, currency)} />}
+          {change > 0 && <Cash label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
           <section className="result-details" tabIndex={0}>
             <p className="result-total">
-              {money(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
+              {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
             </p>
-            {kind === 'split' && card > 0 && <p>{messages.payment.parts(money(cash, currency), money(card, currency))}</p>}
-            {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(money(cash, currency))}</p>}
+            {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
+            {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
             {sold.items.length === 1 ? (
               <>
                 <p className="result-tickets">{formatTickets(sold.tickets)}</p>
@@ -182,8 +182,8 @@ function Content({
       return (
         <>
           <Head icon={Undo2} title={messages.result.undone} />
-          {undoneHere && cash > 0 && <Cash label={messages.result.giveBack} amount={money(cash, currency)} />}
-          {undoneHere && card > 0 && <p>{messages.result.backByCard(money(card, currency))}</p>}
+          {undoneHere && cash > 0 && <Cash label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
+          {undoneHere && card > 0 && <p>{messages.result.backByCard(formatMoney(card, currency))}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(sale)}</p>
         </>
@@ -195,7 +195,7 @@ function Content({
         <>
           <Head icon={CircleX} title={messages.result.refused} />
           <p>
-            <FaultText fault={refusalFault(state.refusal)} />
+            <ErrorText error={refusalError(state.refusal)} />
           </p>
           {(state.pending.order.payment.kind === 'card' || state.pending.order.payment.kind === 'split') && (
             <p>{messages.payment.charged}</p>

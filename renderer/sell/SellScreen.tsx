@@ -3,15 +3,14 @@ import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
-import { eventsHere, isOffline } from '../features/offline';
+import { isOffline, localEvents } from '../features/offline';
 import type { PrintProgress } from '../features/printStage';
 import { withHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
-import { NOBODY, typed } from '../input/scanner';
+import { NO_TYPING, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { money, narrowMoney, number } from '../ui/format';
-import { awayInCart, awayOnTile } from './awayText';
+import { formatMoney, formatNarrowMoney, formatNumber } from '../ui/format';
 import { CartList } from './CartList';
 import { ChargeDialog } from './ChargeDialog';
 import { type Cart, totalPrice } from './cart';
@@ -19,12 +18,12 @@ import { EventTile } from './EventTile';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel } from './ResultPanel';
-import { mayBegin } from './sale';
-import { obstacleTo } from './sellCheck';
+import { cartWarning, findDisabledReason, tileWarning } from './sellCheck';
 import { Till } from './Till';
 import { cashPart, EXACT_CASH, type Tender, toPayment, toTender } from './tender';
-import type { OrderDesk } from './useOrder';
+import type { OrderEditor } from './useOrder';
 import type { Sale } from './useSale';
+import { canBegin } from './useSale';
 
 /** Longest text in a narrow button. */
 const WORD_LETTERS = 8;
@@ -32,7 +31,7 @@ const PRICE_LETTERS = 7;
 
 interface SellScreenProps {
   readonly view: KioskView;
-  readonly order: OrderDesk;
+  readonly order: OrderEditor;
   readonly sale: Sale;
   /** Print progress of the last sale. */
   readonly printing: PrintProgress;
@@ -49,13 +48,13 @@ interface Wanted {
 /** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log or the ledger says so. */
 export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
-  const events = withHeld(eventsHere(view), hold?.id);
+  const events = withHeld(localEvents(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const total = totalPrice(cart);
   const { currency } = view.site;
-  const obstacle = sale.unseen
+  const disabledReason = sale.unseen
     ? 'unseen'
-    : obstacleTo({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
+    : findDisabledReason({ ...order, view, events, event, sale: sale.state, session: view.session, currency });
   /** A sale that can't be undone without a reason or a manager. */
   const [voiding, setVoiding] = useState<string | null>(null);
   const toRefund = useSaleView(voiding);
@@ -74,13 +73,13 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
     order.setCart([]);
   };
   const sell = () => {
-    if (obstacle === null) begin({ cart, tender: order.tender, hold: hold?.id });
+    if (disabledReason === null) begin({ cart, tender: order.tender, hold: hold?.id });
   };
   /** The customer of a refused sale still pays in the same way. */
   const refused = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const again = refused === null ? EXACT_CASH : toTender(refused.payment);
   /** The cart is shown instead of the last result. */
-  const choosing = cart.length > 0 && mayBegin(sale.state) && !sale.unseen;
+  const choosing = cart.length > 0 && canBegin(sale.state) && !sale.unseen;
 
   const screen = useRef<HTMLDivElement>(null);
   // The arrow keys can select an event that is not visible.
@@ -90,7 +89,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
       chosen.scrollIntoView({ block: 'nearest' });
   }, [event?.id, category?.id]);
 
-  const typing = useRef(NOBODY);
+  const typing = useRef(NO_TYPING);
   /** The quantity before the digits that are being typed. */
   const ordered = useRef(quantity);
 
@@ -101,7 +100,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
       if (document.querySelector('dialog[open]') !== null) return;
       if (key.ctrlKey || key.metaKey || key.altKey || key.defaultPrevented || isTyping(key.target)) return;
       const before = typing.current;
-      typing.current = typed(before, key);
+      typing.current = trackTyping(before, key);
       // Ignore a scanner: its digits and Enter would sell.
       if (typing.current.scanner) {
         if (!before.scanner && typing.current.digits > 0) order.setQuantity(() => ordered.current);
@@ -140,8 +139,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             key={other.id}
             event={other}
             timeZone={view.site.timeZone}
-            alone={isOffline(view)}
-            away={awayOnTile(view, other)}
+            offline={isOffline(view)}
+            away={tileWarning(view, other)}
             selected={other.id === event?.id}
             onSelect={() => order.chooseEvent(other.id)}
           />
@@ -161,8 +160,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             >
               <span className="choice-name">{other.name}</span>
               <span className="choice-price">
-                {other.price === 0 ? messages.sell.free : narrowMoney(other.price, currency)}
-                {other.left !== undefined && ` · ${messages.events.left(number(other.left))}`}
+                {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
+                {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
             </button>
           ))}
@@ -209,8 +208,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
           events={events}
           currency={currency}
           total={total}
-          obstacle={obstacle}
-          away={awayInCart(view, cart, events)}
+          disabledReason={disabledReason}
+          away={cartWarning(view, cart, events)}
           onSell={sell}
           onShift={() => setOpening(true)}
         />
@@ -221,7 +220,11 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <ChargeDialog
           amount={totalPrice(charging.cart) - cashPart(charging.tender, totalPrice(charging.cart))}
           currency={currency}
-          warning={obstacle !== null && charging.cart === cart ? messages.sell.disabled[obstacle] : awayInCart(view, charging.cart, events)}
+          warning={
+            disabledReason !== null && charging.cart === cart
+              ? messages.sell.disabled[disabledReason]
+              : cartWarning(view, charging.cart, events)
+          }
           onApproved={() => sellNow(charging)}
           onClose={() => setCharging(null)}
         />
@@ -233,7 +236,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
 /** Whether a name or price needs a wide button. */
 function isLong({ categories }: EventState, currency: string): boolean {
   return categories.some(
-    ({ name, price }) => money(price, currency).length > PRICE_LETTERS || name.split(' ').some((word) => word.length > WORD_LETTERS),
+    ({ name, price }) => formatMoney(price, currency).length > PRICE_LETTERS || name.split(' ').some((word) => word.length > WORD_LETTERS),
   );
 }
 

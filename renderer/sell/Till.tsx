@@ -2,23 +2,23 @@ import { TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/api/responses';
 import { inCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
-import { money } from '../ui/format';
+import { formatMoney } from '../ui/format';
 import { countTickets, findShortage, repriced, totalPrice } from './cart';
 import { PaymentPanel } from './PaymentPanel';
-import type { Obstacle } from './sellCheck';
+import type { DisabledReason } from './sellCheck';
 import { changeDue } from './tender';
-import type { OrderDesk } from './useOrder';
+import type { OrderEditor } from './useOrder';
 
 /** Longer amounts get a smaller font. */
 const AMOUNT_LETTERS = 10;
 
 interface TillProps {
-  readonly order: OrderDesk;
+  readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly currency: string;
   /** Cents. */
   readonly total: number;
-  readonly obstacle: Obstacle | null;
+  readonly disabledReason: DisabledReason | null;
   /** A warning about tickets at kiosks that are cut off. */
   readonly away: string | null;
   readonly onSell: () => void;
@@ -31,19 +31,19 @@ export function Till({
   events,
   currency,
   total,
-  obstacle,
+  disabledReason,
   away,
   onSell,
   onShift,
 }: TillProps) {
   const n = countTickets(cart);
-  const amount = money(total, currency);
+  const amount = formatMoney(total, currency);
   const due = inCoins(total, currency);
   const change = changeDue(tender, due);
   const rounded = tender.kind === 'cash' && due !== total;
   const today = repriced(cart, events);
   const short = findShortage(cart, events);
-  const warning = obstacle === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
+  const warning = disabledReason === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
   return (
     <section className="till" aria-label={messages.sell.title}>
       <p className="till-total" data-long={amount.length > AMOUNT_LETTERS}>
@@ -62,30 +62,32 @@ export function Till({
         </span>
         <output className="till-amount">{amount}</output>
       </p>
-      {obstacle === 'new_price' ? (
+      {disabledReason === 'new_price' ? (
         <button type="button" className="button payment" onClick={() => setCart(today)}>
-          {messages.cart.newPrice(money(totalPrice(today), currency))}
+          {messages.cart.newPrice(formatMoney(totalPrice(today), currency))}
         </button>
       ) : (
         <PaymentPanel tender={tender} total={total} due={due} currency={currency} onTender={setTender} />
       )}
       <div className="till-sell">
-        {obstacle === 'no_shift' ? (
+        {disabledReason === 'no_shift' ? (
           <button type="button" className="sell-button" onClick={onShift}>
             {messages.shift.open}
           </button>
         ) : (
-          <button type="button" className="sell-button" disabled={obstacle !== null} aria-describedby="sell-why" onClick={onSell}>
+          <button type="button" className="sell-button" disabled={disabledReason !== null} aria-describedby="sell-why" onClick={onSell}>
             {messages.sell.sell}
           </button>
         )}
         <p className="why" id="sell-why">
           {warning !== null && <TriangleAlert aria-hidden="true" />}
-          {obstacle !== null && messages.sell.disabled[obstacle]}
+          {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}
-          {obstacle === null && warning === null && (change !== null || rounded) && (
+          {disabledReason === null && warning === null && (change !== null || rounded) && (
             <span className="till-change">
-              {change === null ? messages.payment.inCash(money(due, currency)) : messages.payment.change(money(change, currency))}
+              {change === null
+                ? messages.payment.inCash(formatMoney(due, currency))
+                : messages.payment.change(formatMoney(change, currency))}
             </span>
           )}
         </p>

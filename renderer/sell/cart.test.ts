@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/api/responses';
-import { type Cart, countOfLine, countsByEvent, countTickets, cutTo, hasNewPrice, repriced, totalPrice, withLine } from './cart';
+import { type Cart, countsByEvent, countTickets, hasNewPrice, limitCart, lineQuantity, repriced, totalPrice, withLine } from './cart';
 
 const cart: Cart = [
   { event: 'match', category: 'adult', n: 2, price: 1200 },
@@ -31,8 +31,8 @@ describe('a cart', () => {
       { ...adult, n: 4 },
       { ...child, n: 1 },
     ]);
-    expect(countOfLine(made, 'match', 'adult')).toBe(4);
-    expect(countOfLine(made, 'final', 'adult')).toBe(0);
+    expect(lineQuantity(made, 'match', 'adult')).toBe(4);
+    expect(lineQuantity(made, 'final', 'adult')).toBe(0);
   });
 
   it('removes a line when its number becomes 0', () => {
@@ -60,8 +60,8 @@ describe('a cart', () => {
   });
 
   it('is reduced to what is left of an event, starting with its last line', () => {
-    expect(cutTo(cart, 'match', 3)).toEqual([cart[0], cart[1], { ...cart[2], n: 1 }]);
-    expect(cutTo(cart, 'match', 1)).toEqual([{ ...cart[0], n: 1 }, cart[1]]);
-    expect(cutTo(cart, 'match', 0)).toEqual([cart[1]]);
+    expect(limitCart(cart, 'match', 3)).toEqual([cart[0], cart[1], { ...cart[2], n: 1 }]);
+    expect(limitCart(cart, 'match', 1)).toEqual([{ ...cart[0], n: 1 }, cart[1]]);
+    expect(limitCart(cart, 'match', 0)).toEqual([cart[1]]);
   });
 });

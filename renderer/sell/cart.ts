@@ -7,7 +7,7 @@ export type Cart = readonly CartLine[];
 const isLine = (event: string, category: string) => (line: CartLine) => line.event === event && line.category === category;
 
 /** Number of tickets of this category. */
-export function countOfLine(cart: Cart, event: string, category: string): number {
+export function lineQuantity(cart: Cart, event: string, category: string): number {
   return cart.find(isLine(event, category))?.n ?? 0;
 }
 
@@ -51,7 +51,7 @@ export function totalPrice(cart: Cart): number {
 }
 
 /** Reduces the cart to what is left. The lines added last are reduced first. */
-export function cutTo(cart: Cart, event: string, left: number): Cart {
+export function limitCart(cart: Cart, event: string, left: number): Cart {
   let room = left;
   return cart.flatMap((line) => {
     if (line.event !== event) return [line];

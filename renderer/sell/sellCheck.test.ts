@@ -3,11 +3,11 @@ import type { EventState } from '../../shared/api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { eventsHere } from '../features/offline';
+import { localEvents } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
-import type { SaleState } from './sale';
-import { obstacleTo, type SellSituation } from './sellCheck';
+import { findDisabledReason, type SellSituation } from './sellCheck';
 import { EXACT_CASH } from './tender';
+import type { SaleState } from './useSale';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
 const SET_UP: SellSituation['session'] = { state: 'set_up', clerk: null, shift: null };
@@ -45,7 +45,7 @@ describe('Sell', () => {
   const cup: EventState = { ...demo, id: 'cup' };
   const line = (n: number, of = 'demo', category = 'adult') => ({ event: of, category, n, price: 100 });
   const check = (part: Partial<SellSituation>) =>
-    obstacleTo({
+    findDisabledReason({
       view: SELLING,
       events: [demo, cup],
       event: demo,
@@ -119,12 +119,12 @@ describe('Sell', () => {
     const reserve = { alone: true, left: [{ event: 'demo', n: 3 }], unreported: [], reported: null };
     const view = { ...SELLING, connection: 'cut_off', reserve } as const;
     const offline = (part: Partial<SellSituation>, change: Partial<EventState> = {}) =>
-      check({ view, events: eventsHere({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...part });
+      check({ view, events: localEvents({ ...view, events: [{ ...demo, ...change }, cup] }), cart: [line(3)], ...part });
     expect(offline({})).toBeNull();
     expect(offline({ cart: [line(2), line(2, 'demo', 'child')] })).toBe('few_here');
     expect(offline({ cart: [line(1, 'cup')] })).toBe('none_here');
-    expect(offline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_alone');
-    expect(offline({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_alone');
+    expect(offline({ hold: { id: '4.1' } as SellSituation['hold'] })).toBe('hold_offline');
+    expect(offline({}, { categories: [{ ...price, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(offline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
     expect(offline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();
   });

@@ -4,32 +4,33 @@ import type { SessionView } from '../../shared/api/session';
 import type { Hold } from '../../shared/commands/fields';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { inCoins } from '../../shared/domain/money';
-import { isOffline } from '../features/offline';
-import { stockLevel } from '../features/stock';
+import { isOffline, unreachableTickets } from '../features/offline';
+import { canBeSold, stockLevel } from '../features/stock';
+import { messages } from '../messages';
 import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPrice } from './cart';
-import type { SaleState } from './sale';
 import { isShort, type Tender } from './tender';
+import type { SaleState } from './useSale';
 
 /** Whether this kiosk can sell, in one word. */
-export type Standing = Connection | 'alone' | 'removed' | 'faulty';
+export type SellingStatus = Connection | 'offline' | 'removed' | 'faulty';
 
-export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): Standing {
+export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): SellingStatus {
   if (view.role === 'removed' || view.role === 'faulty') return view.role;
-  return isOffline(view) ? 'alone' : view.connection;
+  return isOffline(view) ? 'offline' : view.connection;
 }
 
 /** Why Sell is disabled. */
-export type Obstacle =
+export type DisabledReason =
   | 'selling'
   | 'checking'
   /** The clerk has not seen yet that the last sale was refused. */
   | 'unseen'
-  | Exclude<Standing, 'selling' | 'alone'>
+  | Exclude<SellingStatus, 'selling' | 'offline'>
   /** The reserve can't sell this. */
   | 'none_here'
   | 'few_here'
-  | 'hold_alone'
-  | 'quota_alone'
+  | 'hold_offline'
+  | 'quota_offline'
   | 'hold_ended'
   | 'sold_out'
   | 'closed'
@@ -62,7 +63,7 @@ export interface SellSituation {
  * Why the cart can't be sold; null if it can. Too few tickets left is not a reason: this kiosk's count may be old, and the log decides.
  * Only a kiosk that sells alone knows its count.
  */
-export function obstacleTo({
+export function findDisabledReason({
   view,
   events,
   event,
@@ -73,12 +74,12 @@ export function obstacleTo({
   session,
   tender,
   currency,
-}: SellSituation): Obstacle | null {
+}: SellSituation): DisabledReason | null {
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
-  const standing = sellingStatus(view);
+  const status = sellingStatus(view);
   // A sale waits for the next leader.
-  if (standing !== 'selling' && standing !== 'alone' && view.why?.kind !== 'electing') return standing;
+  if (status !== 'selling' && status !== 'offline' && view.why?.kind !== 'electing') return status;
   // Before there are clerks, anybody may sell and needs no shift.
   if (session.state !== 'set_up') {
     if (session.clerk?.permissions.includes('sell') !== true) return 'not_permitted';
@@ -86,8 +87,8 @@ export function obstacleTo({
   }
   if (event === null && cart.length === 0) return 'no_event';
   if (holdEnded) return 'hold_ended';
-  const offline = standing === 'alone';
-  if (offline && hold !== null) return 'hold_alone';
+  const offline = status === 'offline';
+  if (offline && hold !== null) return 'hold_offline';
   const wanted = cart.length === 0 && event !== null ? [event] : events.filter(({ id }) => cart.some((line) => line.event === id));
   for (const other of wanted) {
     const stock = stockLevel(other);
@@ -96,7 +97,7 @@ export function obstacleTo({
   }
   if (cart.length === 0) return 'no_quantity';
   if (cart.some((line) => findPrice(line, events) === null)) return 'not_for_sale';
-  if (offline && cart.some((line) => hasQuota(line, events))) return 'quota_alone';
+  if (offline && cart.some((line) => hasQuota(line, events))) return 'quota_offline';
   if (offline && findShortage(cart, events) !== null) return 'few_here';
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
@@ -106,4 +107,26 @@ export function obstacleTo({
 
 function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.quota !== undefined;
+}
+
+/** Says which of an event's last tickets are at kiosks that are cut off; null while there are plenty of others. */
+export function tileWarning(view: KioskView, event: EventState): string | null {
+  return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? unreachableText(view, event) : null;
+}
+
+/** The warning for a cart that needs such tickets; null for any other. */
+export function cartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
+  const reachable = events.map((event) => withoutUnreachable(view, event));
+  const short = findShortage(cart, reachable);
+  const away = short && unreachableText(view, short);
+  return short && away && `${messages.reserve.available(short.remaining)}: ${away}`;
+}
+
+function withoutUnreachable(view: KioskView, event: EventState): EventState {
+  return { ...event, remaining: Math.max(0, event.remaining - unreachableTickets(view, event.id).n) };
+}
+
+function unreachableText(view: KioskView, event: EventState): string | null {
+  const { n, kiosks } = unreachableTickets(view, event.id);
+  return n === 0 ? null : messages.reserve[kiosks.length === 1 ? 'atKiosk' : 'atKiosks'](n, kiosks.join(', '));
 }

@@ -1,20 +1,23 @@
 import { useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
+import type { Till } from '../../shared/api/till';
 import type { Hold } from '../../shared/commands/fields';
-import { useNow } from '../api/useNow';
-import { canBeSold, offered } from '../features/stock';
+import { EMPTY_TILL } from '../../shared/constants';
+import { notify } from '../api/call';
+import { useNow } from '../api/clock';
+import { cached, queryClient } from '../api/queries';
+import { canBeSold, eventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
-import { type Cart, countOfLine, withLine } from './cart';
+import { type Cart, lineQuantity, withLine } from './cart';
 import type { Quantity } from './quantity';
 import { EXACT_CASH, type Tender } from './tender';
-import { keepTill, rememberedTill } from './tillMemory';
 
 const MS_PER_MINUTE = 60_000;
 /** Each sale defaults to the next event if it starts within this time. */
 const SOON_MS = 24 * 60 * MS_PER_MINUTE;
 
 /** The cart, and the line that is being edited. */
-export interface OrderDesk {
+export interface OrderEditor {
   /** The events to sell, the next one first. */
   readonly events: readonly EventState[];
   /** Null if there are no events. */
@@ -47,14 +50,14 @@ interface Chosen {
 }
 
 /** The cart. It is kept while other screens are open, and by the main process during a reload. */
-export function useOrder(all: readonly EventState[]): OrderDesk {
+export function useOrder(all: readonly EventState[]): OrderEditor {
   const now = useNow(MS_PER_MINUTE);
-  const events = offered(all, now);
-  const [cart, setCart] = useState<Cart>(() => rememberedTill().cart);
-  const [heldBy, setHeldBy] = useState(() => rememberedTill().hold);
+  const events = eventsOnSale(all, now);
+  const [cart, setCart] = useState<Cart>(() => savedTill().cart);
+  const [heldBy, setHeldBy] = useState(() => savedTill().hold);
   const [chosen, setChosen] = useState<Chosen | null>(cart.at(-1) ?? null);
   const [typing, setTyping] = useState(false);
-  const [tender, setTender] = useState(() => rememberedTill().tender);
+  const [tender, setTender] = useState(() => savedTill().tender);
   useEffect(() => {
     keepTill({ cart: [...cart], hold: heldBy, tender });
   }, [cart, heldBy, tender]);
@@ -78,7 +81,7 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
     setTyping(false);
   };
   const quantity: Quantity =
-    event === null || category === null ? { value: 0, typing } : { value: countOfLine(cart, event.id, category.id), typing };
+    event === null || category === null ? { value: 0, typing } : { value: lineQuantity(cart, event.id, category.id), typing };
   return {
     events,
     event,
@@ -104,7 +107,7 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
       if (held?.hold.id === hold.id) return;
       // One sale takes from one hold.
       const before = heldBy === null ? cart : [];
-      setCart(withLine(before, { event: id, category, price }, countOfLine(before, id, category) + hold.n));
+      setCart(withLine(before, { event: id, category, price }, lineQuantity(before, id, category) + hold.n));
       setHeldBy(hold.id);
       setTender(EXACT_CASH);
     },
@@ -118,4 +121,15 @@ export function useOrder(all: readonly EventState[]): OrderDesk {
       if (first !== null) choose({ event: first.id, category: null });
     },
   };
+}
+
+/** The cart and the current sale. The main process keeps them while the page reloads or the screen is locked. */
+export function savedTill(): Till {
+  return cached('till') ?? EMPTY_TILL;
+}
+
+/** The main process handles calls in order, so a sale is saved before it is sent. */
+export function keepTill(part: Partial<Till>): void {
+  const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...part });
+  if (till !== undefined) notify('keepTill', till);
 }

@@ -1,19 +1,107 @@
 import { type ReactNode, useRef, useState } from 'react';
-import type { KioskOnScreen, KioskView } from '../../shared/api/service';
+import type { EventState, Refusal, Response } from '../../shared/api/responses';
+import type { KioskOnScreen, KioskView, SaleView } from '../../shared/api/service';
 import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
-import { newRequestId, useAction } from '../api/useAction';
+import { replicationState } from '../features/members';
 import { isOffline } from '../features/offline';
-import { replicationState } from '../features/standing';
+import { play } from '../features/sound';
+import { toast } from '../features/Toast';
+import { newRequestId, useAction } from '../features/useAction';
 import { refundedText } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { refusalFault } from '../ui/Fault';
-import { play } from '../ui/sound';
-import { toast } from '../ui/Toast';
-import { afterChange, afterResponse, mayBegin, type SaleState, toPendingSale, toSold } from './sale';
-import { keepTill, rememberedTill } from './tillMemory';
+import { refusalError } from '../ui/errors';
+import { type Cart, countsByEvent, limitCart } from './cart';
+import { keepTill, savedTill } from './useOrder';
+
+/** A sale in the log or the ledger, as the screen shows it. */
+type Sold = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 'payment' | 'unreported'>;
+
+export type SaleState =
+  | { readonly kind: 'idle' }
+  | { readonly kind: 'selling'; readonly pending: PendingSale }
+  /** It may be sold. The kiosk asks again until the log answers. */
+  | { readonly kind: 'checking'; readonly pending: PendingSale }
+  /** The clerk has cancelled it. It may still be sold until the log has answered. */
+  | { readonly kind: 'cancelling'; readonly pending: PendingSale }
+  /** The log says that it was not and never will be sold. */
+  | { readonly kind: 'cancelled'; readonly pending: PendingSale }
+  /** fresh: just sold, so its tickets are to be printed. False after a reload. */
+  | { readonly kind: 'sold'; readonly sold: Sold; readonly fresh: boolean; readonly printed: boolean }
+  /** The last sale, after it was given back. */
+  | { readonly kind: 'undone'; readonly sold: Sold }
+  | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale };
+
+/** What to save for a reload: a sale without an answer. */
+export function toPendingSale(state: SaleState): PendingSale | null {
+  return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
+}
+
+/** The state after the final response to a sale. */
+export function afterResponse(pending: PendingSale, response: Response): SaleState {
+  if (!response.ok)
+    return response.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: response, pending };
+  invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
+  return { kind: 'sold', sold: response, fresh: true, printed: false };
+}
+
+/**
+ * The smaller cart to offer if fewer tickets are left; null for none. The refusal only has the count of the first event that fell short.
+ * For the others this kiosk's own counts are used.
+ */
+export function reducedOffer(state: SaleState, events: readonly Pick<EventState, 'id' | 'remaining'>[]): Cart | null {
+  if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
+  const { refusal, pending } = state;
+  const counts = countsByEvent(pending.order.items);
+  let cart: Cart = pending.order.items;
+  for (const [event, n] of counts) {
+    const left = counts.size === 1 ? refusal.remaining : events.find(({ id }) => id === event)?.remaining;
+    if (left !== undefined && left < n) cart = limitCart(cart, event, left);
+  }
+  return cart.length === 0 || cart === pending.order.items ? null : cart;
+}
+
+/** A sale from the log, as the screen shows it: without refunded tickets. */
+export function toSold({ sale, slot, items, payment, unreported }: SaleView): Sold {
+  const left = items
+    .map((item) => ({ ...item, tickets: item.tickets.filter((_, place) => item.states[place] !== 'void') }))
+    .filter(({ tickets }) => tickets.length > 0);
+  return {
+    sale,
+    slot,
+    ...(unreported ? { unreported } : {}),
+    total: left.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
+    // The change was for all tickets.
+    payment:
+      left.length === items.length && left.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
+        ? payment
+        : { ...payment, change: 0 },
+    tickets: left.flatMap(({ tickets }) => tickets),
+    items: left.map(({ event, category, tickets }) => ({ event, category, n: tickets.length, tickets })),
+  };
+}
+
+/** The state after the log has changed: the last sale may have been reported, printed, refunded in part or given back. */
+export function afterChange(state: SaleState, sale: SaleView): SaleState {
+  if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
+  if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
+  const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, place) => ticket === 'void' || confirmed[place]));
+  const sold = toSold(sale);
+  const same =
+    sold.unreported === state.sold.unreported &&
+    sold.tickets.length === state.sold.tickets.length &&
+    sold.payment.kind === state.sold.payment.kind;
+  return printed === state.printed && same ? state : { ...state, printed, sold: same ? state.sold : sold };
+}
+
+/** Whether a new sale can begin: not before the last one has an answer. */
+export function canBegin(state: SaleState): boolean {
+  return toPendingSale(state) === null;
+}
 
 export interface Sale {
   readonly state: SaleState;
@@ -39,7 +127,7 @@ export interface Sale {
  */
 export function useSale(view: KioskView, ordering: boolean): Sale {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
-  const [{ pending: resumed, last }] = useState(rememberedTill);
+  const [{ pending: resumed, last }] = useState(savedTill);
   /** Null at first, unless a sale is resumed. While it is null, the last sale from before the reload or lock is looked up. */
   const [saved, setState] = useState<SaleState | null>(resumed && { kind: 'selling', pending: resumed });
 
@@ -100,15 +188,15 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
     dialog: refund.dialog,
     begin(order) {
       // A second tap before the screen has changed must not sell again.
-      if (rememberedTill().pending === null) void sell({ id: newRequestId(), order });
+      if (savedTill().pending === null) void sell({ id: newRequestId(), order });
     },
     cancelSale() {
       if (state.kind === 'checking')
         void cancel
           .run({ op: 'cancel', target: state.pending.id })
-          .then((response) => response?.ok === false && toast(refusalFault(response)));
+          .then((response) => response?.ok === false && toast(refusalError(response)));
     },
-    dismiss: () => mayBegin(state) && enter({ kind: 'idle' }),
+    dismiss: () => canBegin(state) && enter({ kind: 'idle' }),
     async undo(sale) {
       // The dialog for refunds says that this has to wait.
       if (isOffline(view)) return true;

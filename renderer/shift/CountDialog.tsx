@@ -1,16 +1,17 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { useAction } from '../api/useAction';
-import { NetworkDialog } from '../features/NetworkDialog';
+import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
-import { eraseCents, TillField, typeCents } from '../input/AmountPad';
+import { useAction } from '../features/useAction';
+import { eraseCents, NumberField, typeCents } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
+import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { FaultLine } from '../ui/Fault';
-import { money } from '../ui/format';
+import { ErrorLine } from '../ui/errors';
+import { formatMoney } from '../ui/format';
 import { countedCents, denominations } from './cash';
 import { openedText } from './ShiftReport';
 
@@ -31,7 +32,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
   const [counts, setCounts] = useState<readonly number[] | null>(null);
   const [differs, setDiffers] = useState(false);
   const counted = countedCents(pieces, counts ?? []);
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
   const isOver = shift.closed !== null && !busy;
   const blocked = busy || isOver || counts === null;
   const close = async () => {
@@ -45,18 +46,18 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
     else if (counted === shift.expected) void close();
     else setDiffers(true);
   };
-  const words = messages.shift.count;
-  if (isOffline(view) && counts === null) return <NetworkDialog title={words.title} onClose={onClose} />;
+  const texts = messages.shift.count;
+  if (isOffline(view) && counts === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
-    <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : words.title} onClose={onClose}>
+    <Dialog title={isOther ? messages.shift.closeFor(shift.shift) : texts.title} onClose={onClose}>
       {isOver || differs ? (
         <p className="count-text dialog-warning" role="status">
-          {isOver ? words.over : words.differs}
+          {isOver ? texts.over : texts.differs}
         </p>
       ) : (
         <p className="count-text">
           {isOther && `${openedText(shift, view)} `}
-          {words.text}
+          {texts.text}
         </p>
       )}
       <form className="form" id="count" onSubmit={submit}>
@@ -69,15 +70,15 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
             setDiffers(false);
           }}
         />
-        <FaultLine fault={fault} />
+        <ErrorLine error={error} />
       </form>
       <div className="dialog-actions">
         <p className="count-total">
-          {messages.shift.counted} <strong>{money(counted, currency)}</strong>
+          {messages.shift.counted} <strong>{formatMoney(counted, currency)}</strong>
         </p>
         {differs && (
           <button type="button" className="button button-danger" disabled={blocked} onClick={() => void close()}>
-            {words.closeWith(money(counted, currency))}
+            {texts.closeWith(formatMoney(counted, currency))}
           </button>
         )}
         <button type="button" className="button" onClick={onClose}>
@@ -85,12 +86,12 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
         </button>
         <button
           type="submit"
-          onClick={(click) => differs && click.detail > 1 && click.preventDefault()}
+          onClick={(click) => differs && isRepeatedTap(click) && click.preventDefault()}
           form="count"
           className="button button-primary"
           disabled={blocked}
         >
-          {differs ? words.again : words.done}
+          {differs ? texts.again : texts.done}
         </button>
       </div>
       {dialog}
@@ -128,11 +129,11 @@ function CashCount({ pieces, currency, counts, onCounts }: CashCountProps) {
     <div className="count">
       <div className="count-cells" ref={cells}>
         {[...pieces, null].map((piece, index) => {
-          const label = piece === null ? messages.shift.count.other : money(piece, currency);
+          const label = piece === null ? messages.shift.count.other : formatMoney(piece, currency);
           const n = counts[index] ?? 0;
-          const value = piece === null ? money(n, currency) : `× ${n}`;
+          const value = piece === null ? formatMoney(n, currency) : `× ${n}`;
           return (
-            <TillField
+            <NumberField
               key={label}
               label={label}
               value={n}
@@ -144,7 +145,7 @@ function CashCount({ pieces, currency, counts, onCounts }: CashCountProps) {
             >
               <span>{label}</span>
               <strong>{value}</strong>
-            </TillField>
+            </NumberField>
           );
         })}
       </div>

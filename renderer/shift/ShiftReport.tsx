@@ -1,10 +1,12 @@
+import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domain/shifts';
+import { computeTakings } from '../../shared/domain/takings';
+import { routeQuery } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
 import { messages } from '../messages';
-import { logTime, money } from '../ui/format';
-import { useUnreportedCash } from './useUnreportedCash';
+import { formatMoney, formatTimestamp } from '../ui/format';
 
 interface ShiftReportProps {
   readonly shift: ShiftView;
@@ -14,7 +16,7 @@ interface ShiftReportProps {
 /** The cash and sales of a shift: an X report while it is open, a Z report once it is closed. */
 export function ShiftReport({ shift, view }: ShiftReportProps) {
   const { currency, timeZone } = view.site;
-  const cash = (cents: number) => money(cents, currency);
+  const cash = (cents: number) => formatMoney(cents, currency);
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return (
     <section className="shift-report" aria-label={reportTitle(shift)} data-testid="shift-report">
@@ -22,7 +24,8 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
         <h3>{reportTitle(shift)}</h3>
         <p>
           {openedText(shift, view)}
-          {shift.closed !== null && ` ${messages.shift.closedAt(clerkName(shift.closed.clerk, view), logTime(shift.closed.at, timeZone))}`}
+          {shift.closed !== null &&
+            ` ${messages.shift.closedAt(clerkName(shift.closed.clerk, view), formatTimestamp(shift.closed.at, timeZone))}`}
         </p>
       </header>
       {shift.closed === null && <Unreported shift={shift} view={view} />}
@@ -79,7 +82,7 @@ function Unreported({ shift: { kiosk, shift }, view }: ShiftReportProps) {
   const cash = useUnreportedCash(view, shift);
   if (kiosk !== view.kiosk.id) return mightBeOffline(view, kiosk) && <p className="dialog-warning">{messages.reserve.holderAway(kiosk)}</p>;
   const sales = view.reserve?.unreported.length ?? 0;
-  const more = cash ? messages.reserve.cashNotInReport(money(cash, view.site.currency)) : '';
+  const more = cash ? messages.reserve.cashNotInReport(formatMoney(cash, view.site.currency)) : '';
   return (
     sales > 0 && (
       <p className="dialog-warning">
@@ -127,7 +130,7 @@ export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftVi
 
 /** The clerk and the time of opening. */
 export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
-  return messages.shift.opened(clerkName(clerk, view), kiosk, logTime(openedAt, view.site.timeZone));
+  return messages.shift.opened(clerkName(clerk, view), kiosk, formatTimestamp(openedAt, view.site.timeZone));
 }
 
 function clerkName(id: string, { session }: KioskView): string {
@@ -151,5 +154,15 @@ function Sum({ label, strong = false, tone, children }: SumProps) {
       <dt>{label}</dt>
       <dd>{children}</dd>
     </div>
+  );
+}
+
+/** The cents that this kiosk's unreported sales brought to the drawer of a shift; null while that is not known. */
+function useUnreportedCash({ reserve, site }: KioskView, shift: number): number | null {
+  const sales = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
+  if (sales.some(({ isSuccess }) => !isSuccess)) return null;
+  return sales.reduce(
+    (sum, { data }) => sum + (data?.shift === shift ? computeTakings(data.payment, data.total, site.currency).cash : 0),
+    0,
   );
 }

@@ -8,8 +8,8 @@ import { routeQuery } from '../api/queries';
 import { DrawerDialog, type Step } from '../features/DrawerDialog';
 import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
-import { FaultLine } from '../ui/Fault';
-import { logTime, money } from '../ui/format';
+import { ErrorLine } from '../ui/errors';
+import { formatMoney, formatTimestamp } from '../ui/format';
 import { CountDialog } from './CountDialog';
 import { cashSince, ShiftReport } from './ShiftReport';
 
@@ -66,7 +66,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           )}
         </div>
       </div>
-      <FaultLine fault={error} />
+      <ErrorLine error={error} />
       <div className="shift-columns">
         <div className="card shift-shown printable">
           {counting !== null ? null : shown === null ? (
@@ -105,11 +105,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     <FileText aria-hidden="true" />
                     <span className="row-text">
                       <strong>{shift.closed === null ? messages.shift.x(shift.shift) : messages.shift.z(shift.closed.z)}</strong>
-                      <span>{logTime(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
+                      <span>{formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
                     </span>
                     {shift.closed !== null && (
                       <span className="row-amount">
-                        {money(shift.closed.difference - cashSince(shift.closed), site.currency)}
+                        {formatMoney(shift.closed.difference - cashSince(shift.closed), site.currency)}
                         <span className="quiet">
                           {cashSince(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}
                         </span>

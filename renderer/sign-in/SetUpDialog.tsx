@@ -1,13 +1,13 @@
 import { type FormEvent, useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
-import { useAction } from '../api/useAction';
 import { makeSlug } from '../features/slug';
+import { useAction } from '../features/useAction';
 import { Keypad } from '../input/Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine } from '../ui/Fault';
+import { ErrorLine } from '../ui/errors';
 
 /** Creates the first manager of a site. */
 export function SetUpDialog({ onClose }: { onClose: () => void }) {
@@ -15,7 +15,7 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const [pin, setPin] = useState('');
   const [again, setAgain] = useState('');
   const [field, setField] = useState<'pin' | 'again'>('pin');
-  const { run, busy, fault, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
   const wrong = again.length >= pin.length && again !== pin;
   const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && again === pin;
 
@@ -63,7 +63,7 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
           onErase={() => (field === 'pin' ? setPin : setAgain)((old) => old.slice(0, -1))}
         />
         {wrong && again !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
-        <FaultLine fault={fault} />
+        <ErrorLine error={error} />
       </form>
       <DialogActions close={messages.setUp.later} onClose={onClose}>
         <button type="submit" form="set-up" className="button button-primary" disabled={!ready || busy}>

@@ -8,9 +8,9 @@ import { useCall } from '../api/queries';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import type { Fault } from '../ui/Fault';
-import { FaultLine, FaultText } from '../ui/Fault';
-import { LeaveButton } from './LeaveButton';
+import type { DisplayError } from '../ui/errors';
+import { ErrorLine, ErrorText } from '../ui/errors';
+import { ExitButton } from './ExitButton';
 
 const MS_PER_SECOND = 1_000;
 
@@ -55,7 +55,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
             />
           ))}
         </div>
-        <LeaveButton view={view} className="button sign-in-leave" />
+        <ExitButton view={view} className="button sign-in-leave" />
       </section>
       <form className="card sign-in-pin" onSubmit={submit}>
         {clerk === null ? (
@@ -67,7 +67,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
               {busy ? messages.signIn.busy : locked?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
             </button>
             <FailureLine failure={data?.ok === false ? data : null} />
-            <FaultLine fault={error} />
+            <ErrorLine error={error} />
           </>
         )}
       </form>
@@ -107,14 +107,14 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   return (
     <p className="job job-bad" role="alert" data-testid="sign-in-failure">
       <CircleAlert aria-hidden="true" />
-      <FaultText fault={faultOfFailure(failure, left)} />
+      <ErrorText error={signInError(failure, left)} />
     </p>
   );
 }
 
-function faultOfFailure({ reason, said, waitMs }: Failure, secondsLeft: number): Fault {
+function signInError({ reason, said, waitMs }: Failure, secondsLeft: number): DisplayError {
   return {
     code: said.code,
-    words: () => (waitMs === undefined ? messages.signIn.failures[reason] : messages.signIn.wait(secondsLeft)),
+    format: () => (waitMs === undefined ? messages.signIn.failures[reason] : messages.signIn.wait(secondsLeft)),
   };
 }

@@ -1,10 +1,9 @@
 import { notify } from '../api/call';
 import { useEffect } from '../ui/effects';
-import { type Moment, stillMs } from './idle';
 
 const MS_PER_MINUTE = 60_000;
 /** Timers stop while the machine sleeps, so the time is checked regularly. */
-const LOOK_MS = 1_000;
+const POLL_MS = 1_000;
 const TOUCHES = ['pointerdown', 'keydown', 'wheel'] as const;
 
 /** Locks the screen after this many minutes without a touch, including sleep. The cart stays. 0 for never. */
@@ -14,7 +13,7 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
     let touched = now();
     /** @returns whether the time is over */
     const look = () => {
-      const over = stillMs(touched, now()) >= minutes * MS_PER_MINUTE;
+      const over = idleMs(touched, now()) >= minutes * MS_PER_MINUTE;
       if (over) notify('lock');
       return over;
     };
@@ -22,7 +21,7 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
     const touch = () => {
       if (!look()) touched = now();
     };
-    const timer = setInterval(look, LOOK_MS);
+    const timer = setInterval(look, POLL_MS);
     for (const name of TOUCHES) document.addEventListener(name, touch, { capture: true, passive: true });
     return () => {
       clearInterval(timer);
@@ -33,4 +32,15 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
 
 function now(): Moment {
   return { wall: Date.now(), steady: performance.now() };
+}
+
+/** A moment on two clocks, in ms: the machine's, which includes sleep, and the page's, which nobody can change. */
+interface Moment {
+  readonly wall: number;
+  readonly steady: number;
+}
+
+/** How long nothing happened, by the clock that says more: sleep stops the page's clock, and the other one can be set back. */
+export function idleMs(since: Moment, now: Moment): number {
+  return Math.max(now.wall - since.wall, now.steady - since.steady);
 }

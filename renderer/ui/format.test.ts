@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { clockTime, eventDate, hourText, money } from './format';
+import { formatEventDate, formatHour, formatMoney, formatTime } from './format';
 
 const ZONE = 'America/Los_Angeles';
 
 describe('format', () => {
   it('shows money in the currency of the site', () => {
-    expect(money(2400, 'USD')).toBe('$24.00');
-    expect(money(5, 'EUR')).toBe('€0.05');
-    expect(money(123_456_789, 'USD')).toBe('$1,234,567.89');
+    expect(formatMoney(2400, 'USD')).toBe('$24.00');
+    expect(formatMoney(5, 'EUR')).toBe('€0.05');
+    expect(formatMoney(123_456_789, 'USD')).toBe('$1,234,567.89');
   });
 
   it('shows an amount with the decimal places of its currency', () => {
-    expect([money(1200, 'JPY'), money(-5, 'JPY'), money(1200, 'USD')]).toEqual(['¥1,200', '-¥5', '$12.00']);
-    expect([money(12_050, 'KWD'), money(12_000, 'KWD', true)]).toEqual(['KWD\u00a012.050', 'KWD\u00a012']);
+    expect([formatMoney(1200, 'JPY'), formatMoney(-5, 'JPY'), formatMoney(1200, 'USD')]).toEqual(['¥1,200', '-¥5', '$12.00']);
+    expect([formatMoney(12_050, 'KWD'), formatMoney(12_000, 'KWD', true)]).toEqual(['KWD\u00a012.050', 'KWD\u00a012']);
   });
 
   it('only distinguishes the two equal hours when the clocks go back', () => {
-    const at = (utc: string) => hourText(Date.parse(utc), ZONE);
+    const at = (utc: string) => formatHour(Date.parse(utc), ZONE);
     expect(at('2026-11-01T08:00:00Z')).toMatch(/1\sAM PDT$/);
     expect(at('2026-11-01T09:00:00Z')).toMatch(/1\sAM PST$/);
     expect(at('2026-11-01T10:00:00Z')).toMatch(/2\sAM$/);
@@ -24,14 +24,14 @@ describe('format', () => {
 
   it("shows an event in the site's time zone, with the year if it is not the current one", () => {
     const now = new Date('2026-11-24T12:00:00Z');
-    expect(eventDate('2026-11-29T03:00:00Z', ZONE, now)).toMatchObject({ month: 'Nov', day: '28' });
-    expect(eventDate('2026-11-29T03:00:00Z', ZONE, now).when).toMatch(/^Sat 7:00\sPM$/);
-    expect(eventDate('2027-02-19T21:00:00Z', ZONE, now).when).toMatch(/2027$/);
+    expect(formatEventDate('2026-11-29T03:00:00Z', ZONE, now)).toMatchObject({ month: 'Nov', day: '28' });
+    expect(formatEventDate('2026-11-29T03:00:00Z', ZONE, now).when).toMatch(/^Sat 7:00\sPM$/);
+    expect(formatEventDate('2027-02-19T21:00:00Z', ZONE, now).when).toMatch(/2027$/);
     // New Year's Eve at the stadium is already next year in London.
-    expect(eventDate('2027-01-01T03:00:00Z', ZONE, now).when).not.toContain('2027');
+    expect(formatEventDate('2027-01-01T03:00:00Z', ZONE, now).when).not.toContain('2027');
   });
 
   it("shows the site's clock", () => {
-    expect(clockTime(new Date('2026-11-24T12:05:00Z'), ZONE)).toMatch(/^4:05\sAM$/);
+    expect(formatTime(new Date('2026-11-24T12:05:00Z'), ZONE)).toMatch(/^4:05\sAM$/);
   });
 });

@@ -19,30 +19,30 @@ function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
 }
 
 /** Cents in the site's currency. `short` leaves out ".00", for buttons and axes. */
-export function money(cents: number, currency: string, short = false): string {
+export function formatMoney(cents: number, currency: string, short = false): string {
   const unit = centsPerUnit(currency);
   const whole = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
   return numbers({ ...moneyFormat(currency), ...whole }).format(cents / unit);
 }
 
 /** An amount for a narrow button: the currency may be on its own line. */
-export function narrowMoney(cents: number, currency: string, short = false): string {
-  return money(cents, currency, short).replaceAll('\u00a0', ' ');
+export function formatNarrowMoney(cents: number, currency: string, short = false): string {
+  return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
 }
 
 /** Whether amounts are typed with a decimal comma in this language. */
-export function decimalComma(): boolean {
+export function usesDecimalComma(): boolean {
   return numbers({}).format(1.5).includes(',');
 }
 
-export function number(value: number): string {
+export function formatNumber(value: number): string {
   return numbers({}).format(value);
 }
 
 const MS_PER_HOUR = 3_600_000;
 
 /** The start of an hour with its day. Includes the offset when the clocks went back and the hour appears twice. */
-export function hourText(from: number, timeZone: string): string {
+export function formatHour(from: number, timeZone: string): string {
   const parts = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
   const plain = dates(parts);
   const text = plain.format(from);
@@ -51,7 +51,7 @@ export function hourText(from: number, timeZone: string): string {
 }
 
 /** A day with its year. @param at ms since 1970 */
-export function dayText(at: number, timeZone: string): string {
+export function formatDate(at: number, timeZone: string): string {
   return dates({ timeZone, dateStyle: 'long' }).format(new Date(at));
 }
 
@@ -64,7 +64,7 @@ export interface EventDate {
   readonly when: string;
 }
 
-export function eventDate(starts: string, timeZone: string, now: Date): EventDate {
+export function formatEventDate(starts: string, timeZone: string, now: Date): EventDate {
   const at = new Date(starts);
   const year = (date: Date) => dates({ timeZone, year: 'numeric' }).format(date);
   const when = dates({ timeZone, weekday: 'short', hour: 'numeric', minute: '2-digit' }).format(at);
@@ -72,18 +72,18 @@ export function eventDate(starts: string, timeZone: string, now: Date): EventDat
   const day = (date: Date) => dates({ timeZone, day: 'numeric' }).format(date);
   const isToday = [day, month, year].every((part) => part(at) === part(now));
   return {
-    month: isToday ? messages.sales.spans.today : month(at),
+    month: isToday ? messages.sales.periods.today : month(at),
     day: day(at),
     when: year(at) === year(now) ? when : `${when} ${year(at)}`,
   };
 }
 
 /** The full date, for screen readers. */
-export function fullDate(starts: string, timeZone: string): string {
+export function formatFullDate(starts: string, timeZone: string): string {
   return dates({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
 }
 
-export function clockTime(at: Date, timeZone: string): string {
+export function formatTime(at: Date, timeZone: string): string {
   return dates({ timeZone, hour: 'numeric', minute: '2-digit' }).format(at);
 }
 
@@ -93,6 +93,6 @@ export function capitalize(text: string): string {
 }
 
 /** The time of an entry, with its day. */
-export function logTime(at: number, timeZone: string): string {
+export function formatTimestamp(at: number, timeZone: string): string {
   return dates({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(new Date(at));
 }

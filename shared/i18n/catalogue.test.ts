@@ -133,8 +133,8 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   });
 
   it('name the kiosk and the code for the phone', () => {
-    expect(CATALOGUES[language].fault(3, 'not_enough')).toContain('Kiosk 3');
-    for (const kiosk of [3, null]) expect(CATALOGUES[language].fault(kiosk, 'not_enough')).toContain('Code not_enough');
+    expect(CATALOGUES[language].errorCode(3, 'not_enough')).toContain('Kiosk 3');
+    for (const kiosk of [3, null]) expect(CATALOGUES[language].errorCode(kiosk, 'not_enough')).toContain('Code not_enough');
   });
 
   it('are translated if they have words', () => {
@@ -186,9 +186,9 @@ describe('components', () => {
 
   it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
     const source = readFileSync(path.join(folder, name), 'utf8');
-    if (!name.endsWith('/Fault.tsx')) expect(source).not.toMatch(/messages\.fault\(/);
+    if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
     // A page's own notice has its code beside it.
-    if (!name.endsWith('/Notice.tsx') && /role=(?:"alert"|\{[^}]*'alert')/.test(source)) expect(source).toMatch(/<Fault(Text|Code) /);
+    if (!name.endsWith('/Notice.tsx') && /role=(?:"alert"|\{[^}]*'alert')/.test(source)) expect(source).toMatch(/<Error(Text|Code) /);
   });
 
   it.each(files)('%s has no texts of its own', (name) => {

@@ -4,7 +4,6 @@ import { messages } from '../../messages';
 import { useLayoutEffect } from '../../ui/effects';
 import { writeField } from '../writeField';
 import { Key } from './Key';
-import { stepped, UNITS } from './stepped';
 
 /** An empty field starts from this time today. */
 const EVENING = 'T19:00';
@@ -30,31 +29,48 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   const hasTime = field.type !== 'date';
   const units = hasTime ? UNITS : UNITS.slice(0, 2);
   const write = (next: string) => writeField(field, hasTime ? next : next.split('T')[0]!);
-  const words = messages.keyboard;
+  const texts = messages.keyboard;
   const row = (sign: 1 | -1, name: string, icon: ReactNode) => (
     <div>
       {units.map((unit) => (
-        <Key key={unit} name={`${words.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepped(local, unit, sign))} />
+        <Key key={unit} name={`${texts.units[unit]}: ${name}`} icon={icon} onPress={() => write(stepTime(local, unit, sign))} />
       ))}
     </div>
   );
   return (
     <>
-      {row(1, words.later, <ChevronUp />)}
+      {row(1, texts.later, <ChevronUp />)}
       <div className="keyboard-date">
         {units.map((unit) => (
           <strong key={unit}>
-            <span className="label">{words.units[unit]}</span>
+            <span className="label">{texts.units[unit]}</span>
             {value !== '' && new Date(`${local}Z`).toLocaleString(messages.locale, { timeZone: 'UTC', ...FORMATS[unit] })}
           </strong>
         ))}
       </div>
-      {row(-1, words.earlier, <ChevronDown />)}
+      {row(-1, texts.earlier, <ChevronDown />)}
       <div>
-        <Key name={messages.sales.spans.today} onPress={() => write(today + (time ?? EVENING))} />
+        <Key name={messages.sales.periods.today} onPress={() => write(today + (time ?? EVENING))} />
         <Key name={messages.keypad.erase} onPress={() => write('')} />
         {children}
       </div>
     </>
   );
+}
+
+const UNITS = ['month', 'day', 'hour', 'minute'] as const;
+
+const STEP_MINUTES = { day: 24 * 60, hour: 60, minute: 5 } as const;
+
+/** A local time (`2026-11-28T19:00`) one step later or earlier. An invalid one becomes empty. */
+export function stepTime(local: string, unit: (typeof UNITS)[number], sign: 1 | -1): string {
+  const at = new Date(`${local}Z`);
+  if (Number.isNaN(at.getTime())) return '';
+  if (unit === 'month') {
+    const day = at.getUTCDate();
+    at.setUTCMonth(at.getUTCMonth() + sign);
+    // The month is too short for that day: take its last one.
+    if (at.getUTCDate() !== day) at.setUTCDate(0);
+  } else at.setUTCMinutes(at.getUTCMinutes() + sign * STEP_MINUTES[unit]);
+  return at.toISOString().slice(0, local.length);
 }

@@ -15,9 +15,9 @@ export const events: Catalogue['events'] = {
   closeTitle: (name) => `Verkauf für ${name} stoppen?`,
   closeText: 'Der Verkauf endet an allen Kiosken. Verkaufte Tickets bleiben gültig. Die Veranstaltung kann wieder geöffnet werden.',
   pricesChanged: 'Jemand anderes hat die Preise geändert; sie werden jetzt angezeigt. Bitte die Änderung wiederholen.',
-  callOff: 'Veranstaltung absagen',
-  callOffTitle: (name) => `${name} absagen?`,
-  callOffText: (n) =>
+  cancelEvent: 'Veranstaltung absagen',
+  cancelTitle: (name) => `${name} absagen?`,
+  cancelText: (n) =>
     `Der Verkauf endet, und verkaufte Tickets berechtigen nicht mehr zum Einlass. Bisher ${ticketCount(n)} verkauft. Das lässt sich nicht rückgängig machen.`,
   keep: 'Nicht absagen',
   cancel: 'Abbrechen',
@@ -54,7 +54,7 @@ export const events: Catalogue['events'] = {
   removeCategory: (n) => `Kategorie ${n} entfernen`,
   addCategory: 'Kategorie hinzufügen',
   save: 'Speichern',
-  mistakes: {
+  inputErrors: {
     name: 'Bitte einen Namen eingeben.',
     time: 'Datum oder Uhrzeit ist ungültig.',
     order: 'Die Veranstaltung endet, bevor sie beginnt.',

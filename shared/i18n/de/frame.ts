@@ -45,8 +45,8 @@ export const state: Catalogue['state'] = {
   founding: 'Der Standort ist noch nicht eröffnet',
   learner: 'Dieser Kiosk ist noch kein Mitglied',
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
-  estranged: 'Dieser Kiosk hat seine Daten verloren',
-  estrangedText: 'Er kann verkaufen, ist aber erst nach erneuter Zulassung stimmberechtigt.',
+  dataLost: 'Dieser Kiosk hat seine Daten verloren',
+  dataLostText: 'Er kann verkaufen, ist aber erst nach erneuter Zulassung stimmberechtigt.',
   lost: (id) => `Kiosk ${id} hat seine Daten verloren`,
   certificate: {
     soon: (day) => `Das Zertifikat dieses Kiosks läuft am ${day} ab`,
@@ -103,7 +103,7 @@ export const openSales: Catalogue['openSales'] = {
   line: (n, event, category) => `${n} × ${event}, ${category}`,
 };
 
-export const fault: Catalogue['fault'] = (kiosk, code) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · Code ${code}`);
+export const errorCode: Catalogue['errorCode'] = (kiosk, code) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · Code ${code}`);
 
 export const exports: Catalogue['exports'] = {
   pdf: 'PDF',

@@ -89,9 +89,9 @@ export const kiosks: Catalogue['kiosks'] = {
   steps: { contacting: 'Verbindung', catching_up: 'Datenabgleich', voting: 'Abstimmung', member: 'Mitglied' },
   startFirst: (id) => `Warten auf Kiosk ${id}. Falls er nicht läuft, zuerst starten.`,
   percent: (n) => `${n} %`,
-  takeBack: 'Zurücknehmen',
-  takingBack: 'Wird zurückgenommen …',
-  takenBack: (id) => `Zurückgenommen. Für Kiosk ${id} ändert sich nichts`,
+  withdraw: 'Zurücknehmen',
+  withdrawing: 'Wird zurückgenommen …',
+  withdrawn: (id) => `Zurückgenommen. Für Kiosk ${id} ändert sich nichts`,
   underWay: 'Eine frühere Änderung von diesem Kiosk läuft noch.',
   done: {
     add: (id, members) => `Kiosk ${id} ist Mitglied. Mitglieder jetzt: ${members}`,

@@ -10,7 +10,7 @@ export const sales: Catalogue['sales'] = {
   text: 'Ticket- oder Verkaufsnummer',
   when: 'Zeit',
   period: 'Zeitraum',
-  spans: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
+  periods: { today: 'Heute', yesterday: 'Gestern', day: 'Datum', all: 'Alle' },
   day: 'Datum',
   event: 'Veranstaltung',
   clerk: 'Mitarbeiter',

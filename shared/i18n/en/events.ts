@@ -14,9 +14,9 @@ export const events = {
   closeTitle: (name: string) => `Stop sales for ${name}?`,
   closeText: 'Sales stop at all kiosks. Sold tickets stay valid. You can reopen it later.',
   pricesChanged: 'Somebody else has changed the prices, which are now shown. Make your change again.',
-  callOff: 'Cancel this event',
-  callOffTitle: (name: string) => `Cancel ${name}?`,
-  callOffText: (n: number) =>
+  cancelEvent: 'Cancel this event',
+  cancelTitle: (name: string) => `Cancel ${name}?`,
+  cancelText: (n: number) =>
     `Sales stop, and sold tickets are no longer valid for entry. ${ticketCount(n)} sold so far. This can’t be undone.`,
   keep: 'Keep event',
   cancel: 'Cancel',
@@ -53,7 +53,7 @@ export const events = {
   removeCategory: (n: number) => `Remove category ${n}`,
   addCategory: 'Add a category',
   save: 'Save',
-  mistakes: {
+  inputErrors: {
     name: 'Give the event a name.',
     time: 'This is not a valid date and time.',
     order: 'The event ends before it starts.',

@@ -44,8 +44,8 @@ export const state = {
   founding: 'The site is not open yet',
   learner: 'This kiosk is not a member yet',
   removed: 'This kiosk was removed from the site',
-  estranged: 'This kiosk lost its data',
-  estrangedText: 'It can sell, but it has no vote until it is readmitted.',
+  dataLost: 'This kiosk lost its data',
+  dataLostText: 'It can sell, but it has no vote until it is readmitted.',
   lost: (id: number) => `Kiosk ${id} lost its data`,
   certificate: {
     soon: (day: string) => `This kiosk's certificate expires on ${day}`,
@@ -96,7 +96,7 @@ export const openSales = {
 };
 
 /** Identifies an error, for the clerk to quote on the phone. */
-export const fault = (kiosk: number | null, code: string) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · code ${code}`);
+export const errorCode = (kiosk: number | null, code: string) => (kiosk === null ? `Code ${code}` : `Kiosk ${kiosk} · code ${code}`);
 
 export const exports = {
   pdf: 'PDF',

@@ -88,9 +88,9 @@ export const kiosks = {
   steps: { contacting: 'Contacting', catching_up: 'Catching up', voting: 'Voting', member: 'Member' },
   startFirst: (id: number) => `Waiting for kiosk ${id}. If it isn’t running, start it first.`,
   percent: (n: number) => `${n} %`,
-  takeBack: 'Withdraw',
-  takingBack: 'Withdrawing …',
-  takenBack: (id: number) => `Withdrawn. Kiosk ${id} was not added`,
+  withdraw: 'Withdraw',
+  withdrawing: 'Withdrawing …',
+  withdrawn: (id: number) => `Withdrawn. Kiosk ${id} was not added`,
   underWay: 'An earlier change from this kiosk is still pending.',
   done: {
     add: (id: number, members: string) => `Kiosk ${id} is a member. Members now: ${members}`,

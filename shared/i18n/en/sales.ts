@@ -9,7 +9,7 @@ export const sales = {
   text: 'Ticket or sale number',
   when: 'Time',
   period: 'Period',
-  spans: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
+  periods: { today: 'Today', yesterday: 'Yesterday', day: 'Date', all: 'All' },
   day: 'Date',
   event: 'Event',
   clerk: 'Clerk',

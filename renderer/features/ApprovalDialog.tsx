@@ -7,26 +7,26 @@ import { useRoute } from '../api/queries';
 import { PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { type Fault, FaultLine, refusalFault } from '../ui/Fault';
+import { type DisplayError, ErrorLine, refusalError } from '../ui/errors';
 
 interface ApprovalDialogProps {
   readonly request: PageRequest;
   /** The permission of whoever may approve it. */
   readonly needs: Permission;
   /** Default: the text for a clerk without permission. */
-  readonly words?: { readonly title: string; readonly text: string; readonly allow: string };
+  readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** The answer, or null if nobody approved it. */
   readonly onEnd: (response: Response | null) => void;
 }
 
 /** Asks somebody with permission for a PIN, for this one request. It signs nobody in. */
-export function ApprovalDialog({ request, needs, words = messages.approval, onEnd }: ApprovalDialogProps) {
+export function ApprovalDialog({ request, needs, texts = messages.approval, onEnd }: ApprovalDialogProps) {
   const approvers = useRoute('view').data!.session.clerks.filter(({ active, permissions }) => active && permissions.includes(needs));
   const [chosen, setChosen] = useState('');
   const clerk = (approvers.find(({ id }) => id === chosen) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
   const [busy, setBusy] = useState(false);
-  const [said, setSaid] = useState<Fault | null>(null);
+  const [error, setError] = useState<DisplayError | null>(null);
   /** The dialog was closed while the request was in flight. That can't stop the request, so its response still counts. */
   const closed = useRef(false);
   const close = () => {
@@ -36,23 +36,23 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     setBusy(true);
-    setSaid(null);
+    setError(null);
     const response = await send(request, { clerk, pin });
     setBusy(false);
     setPin('');
     if (!closed.current && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
-      setSaid(refusalFault(response));
+      setError(refusalError(response));
     else onEnd(response);
   };
   return (
-    <Dialog title={words.title} onClose={close}>
+    <Dialog title={texts.title} onClose={close}>
       {approvers.length === 0 ? (
         <p>{messages.approval.nobody}</p>
       ) : (
         <form className="form" id="approval" onSubmit={(event) => void submit(event)}>
           <div className="form-pair">
             <div className="form-side">
-              <p>{words.text}</p>
+              <p>{texts.text}</p>
               <label className="field">
                 <span>{messages.approval.who}</span>
                 <select value={clerk} onChange={(change) => setChosen(change.target.value)}>
@@ -63,7 +63,7 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
                   ))}
                 </select>
               </label>
-              <FaultLine fault={said} />
+              <ErrorLine error={error} />
             </div>
             <PinField label={messages.approval.pin} pin={pin} onPin={setPin} disabled={busy} />
           </div>
@@ -72,7 +72,7 @@ export function ApprovalDialog({ request, needs, words = messages.approval, onEn
       <DialogActions close={messages.approval.cancel} onClose={close}>
         {approvers.length > 0 && (
           <button type="submit" form="approval" className="button button-primary" disabled={busy || pin === ''}>
-            {words.allow}
+            {texts.allow}
           </button>
         )}
       </DialogActions>

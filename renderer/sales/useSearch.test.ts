@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SaleView } from '../../shared/api/service';
-import { onlyOne, shownSale } from './chosen';
+import { shownSale, singleMatch } from './useSearch';
 
 const [A, B] = ['3.1', '4.1'].map((sale) => ({ sale, status: 'live' }) as unknown as SaleView) as [SaleView, SaleView];
 
@@ -11,8 +11,8 @@ describe('the selected sale', () => {
     // The next ticket: still looked for, then not found.
     expect(shownSale(chosen, null, 'ticket of B')).toBeNull();
     expect(shownSale(chosen, [], 'ticket of B')).toBeNull();
-    expect(onlyOne(null, 'ticket of B')).toBeNull();
-    expect(onlyOne([B], 'ticket of B')).toBe(B);
+    expect(singleMatch(null, 'ticket of B')).toBeNull();
+    expect(singleMatch([B], 'ticket of B')).toBe(B);
   });
 
   it('stays selected and up to date, also when it no longer matches after a void', () => {
@@ -24,7 +24,7 @@ describe('the selected sale', () => {
   });
 
   it('is only selected automatically after typing', () => {
-    expect(onlyOne([A], '')).toBeNull();
-    expect(onlyOne([A, B], '3')).toBeNull();
+    expect(singleMatch([A], '')).toBeNull();
+    expect(singleMatch([A, B], '3')).toBeNull();
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stepped } from './stepped';
+import { stepTime } from './DateKeys';
 
 it.each([
   ['2026-12-31T23:55', 'minute', 1, '2027-01-01T00:00'],
@@ -8,5 +8,5 @@ it.each([
   ['2027-03-31T19:00', 'month', -1, '2027-02-28T19:00'],
   ['20277-03-31T19:00', 'hour', 1, ''],
 ] as const)('%s, by %s times %i, is "%s"', (from, unit, sign, to) => {
-  expect(stepped(from, unit, sign)).toBe(to);
+  expect(stepTime(from, unit, sign)).toBe(to);
 });

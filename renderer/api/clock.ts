@@ -1,6 +1,11 @@
 import { useState } from 'react';
 import { useEffect } from '../ui/effects';
-import { siteTime } from './siteTime';
+import { cached } from './queries';
+
+/** The time that the site agrees on, in ms since 1970. This machine's clock may be off. */
+export function siteTime(): number {
+  return Date.now() - (cached('view')?.clockOffMs ?? 0);
+}
 
 /** The site's time in ms since 1970, updated at this interval. */
 export function useNow(everyMs: number): number {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView } from '../../shared/api/responses';
-import { afterRange, concerns, nextRange, type Range, type Scan, startScan } from './logFilter';
+import { afterRange, concerns, nextRange, type Range, type Scan, startScan } from './useLogFilter';
 
 /** Odd slots sell match, even ones final. Slot 1 founds the site with both. */
 function entry(slot: number): LogEntryView {

@@ -3,13 +3,13 @@ import { type ActionView, DELAYED_MS } from '../../shared/api/actions';
 import type { ChangingRequest, PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
-import { ApprovalDialog } from '../features/Approval';
+import { call, send } from '../api/call';
+import { cached, queryClient, useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { type Fault, refusalFault } from '../ui/Fault';
-import { call, send } from './call';
-import { cached, queryClient, useRoute } from './queries';
+import { type DisplayError, refusalError } from '../ui/errors';
+import { ApprovalDialog } from './ApprovalDialog';
 
 /** A request whose outcome a component is going to show. */
 interface Watch {
@@ -89,8 +89,8 @@ export interface Action {
   /** The request in flight, once it takes longer than usual. */
   readonly delayed: ActionView | null;
   /** Why the last request was refused. */
-  readonly fault: Fault | null;
-  setFault(fault: Fault | null): void;
+  readonly error: DisplayError | null;
+  setError(error: DisplayError | null): void;
   /** The dialog that asks for a PIN or says "Checking". Render it outside any form. */
   readonly dialog: ReactNode;
   /** Only the dialog for the PIN, for a screen that shows `delayed` itself. */
@@ -104,7 +104,7 @@ export interface Action {
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
   const newest = useRef('');
-  const [fault, setFault] = useState<Fault | null>(null);
+  const [error, setError] = useState<DisplayError | null>(null);
   const [asking, setAsking] = useState<{
     request: PageRequest & { id: string };
     needs: Permission;
@@ -125,7 +125,7 @@ export function useAction(onDetach?: () => void): Action {
     if (watches.some((other) => other.owner === owner && other.fingerprint === watch.fingerprint)) return null;
     newest.current = watch.id;
     updateWatches(({ id }) => id === watch.id, watch);
-    setFault(null);
+    setError(null);
     const began = performance.now();
     const first = await send(request);
     const needs = first.ok ? undefined : first.needs;
@@ -133,7 +133,7 @@ export function useAction(onDetach?: () => void): Action {
     setAsking((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (response === null || !watches.includes(watch)) return null;
-    if (!response.ok) setFault(refusalFault(response));
+    if (!response.ok) setError(refusalError(response));
     const wasDelayed = performance.now() - began > DELAYED_MS && isListed(watch.id);
     // A stray touch must not remove the amount to give back, so a delayed refund also stays under Messages.
     if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
@@ -158,5 +158,5 @@ export function useAction(onDetach?: () => void): Action {
         <DialogActions close={messages.actions.detach} onClose={leave} />
       </Dialog>
     );
-  return { run, detach, busy: own.length > 0, delayed: late[0] ?? null, fault, setFault, dialog, approval };
+  return { run, detach, busy: own.length > 0, delayed: late[0] ?? null, error, setError, dialog, approval };
 }

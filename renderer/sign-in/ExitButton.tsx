@@ -4,16 +4,16 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { send } from '../api/call';
 import { windowMode } from '../api/queries';
-import { ApprovalDialog } from '../features/Approval';
+import { ApprovalDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { type Fault, FaultCode, refusalFault } from '../ui/Fault';
+import { type DisplayError, ErrorCode, refusalError } from '../ui/errors';
 
 const STOP = { op: 'stop' } as const;
 
-type Step = { readonly kind: 'asked' | 'leaving' } | { readonly kind: 'failed'; readonly why: Fault };
+type Step = { readonly kind: 'asked' | 'leaving' } | { readonly kind: 'failed'; readonly why: DisplayError };
 
-interface LeaveButtonProps {
+interface ExitButtonProps {
   readonly view: KioskView;
   readonly className: string;
 }
@@ -22,13 +22,13 @@ interface LeaveButtonProps {
  * Closes a kiosk in kiosk mode, also from a locked screen. It needs the PIN of somebody who may manage kiosks. In a normal window it is
  * not shown.
  */
-export function LeaveButton({ view: { session }, className }: LeaveButtonProps) {
+export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   const [step, setStep] = useState<Step | null>(null);
   if (windowMode() !== 'counter') return null;
   const close = () => setStep(null);
   const end = (response: Response | null) => {
     if (response === null) close();
-    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalFault(response) });
+    else setStep(response.ok ? { kind: 'leaving' } : { kind: 'failed', why: refusalError(response) });
   };
   return (
     <>
@@ -43,7 +43,7 @@ export function LeaveButton({ view: { session }, className }: LeaveButtonProps) 
           <ApprovalDialog
             request={STOP}
             needs="kiosks"
-            words={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
+            texts={{ title: messages.leave.title, text: messages.leave.text, allow: messages.leave.open }}
             onEnd={end}
           />
         ))}
@@ -55,8 +55,8 @@ export function LeaveButton({ view: { session }, className }: LeaveButtonProps) 
       {step?.kind === 'failed' && (
         <Dialog title={messages.leave.title} onClose={close}>
           <p role="alert">
-            {messages.leave.failed(step.why.words())}
-            {step.why.code !== null && <FaultCode code={step.why.code} />}
+            {messages.leave.failed(step.why.format())}
+            {step.why.code !== null && <ErrorCode code={step.why.code} />}
           </p>
           <div className="dialog-actions">
             <button type="button" className="button button-primary" onClick={close}>

@@ -3,7 +3,7 @@ import type { Reason, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import { type PendingSale, tillSchema } from '../../shared/api/till';
 import { EMPTY_TILL } from '../../shared/constants';
-import { afterChange, afterResponse, mayBegin, reducedOffer, type SaleState, toPendingSale, toSold } from './sale';
+import { afterChange, afterResponse, canBegin, reducedOffer, type SaleState, toPendingSale, toSold } from './useSale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];
 const pending: PendingSale = { id: 'w1-x', order: { items, payment: { kind: 'cash' }, expects: 6000 } };
@@ -36,9 +36,9 @@ describe('a sale', () => {
   });
 
   it('only blocks the next one while its outcome is unknown', () => {
-    expect([selling, checking].map(mayBegin)).toEqual([false, false]);
+    expect([selling, checking].map(canBegin)).toEqual([false, false]);
     const ends: SaleState[] = [{ kind: 'idle' }, afterResponse(pending, sold), afterResponse(pending, refusal('sold_out'))];
-    expect(ends.map(mayBegin)).toEqual([true, true, true]);
+    expect(ends.map(canBegin)).toEqual([true, true, true]);
   });
 
   it('offers the rest only if too few tickets are left', () => {

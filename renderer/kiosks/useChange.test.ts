@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ProgressResponse, Reason, Response } from '../../shared/api/responses';
-import { afterResponse, type ChangeRequest, changeKind, listSteps } from './change';
+import { afterResponse, type ChangeRequest, changeKind, listSteps } from './useChange';
 
 const ADD: ChangeRequest = { op: 'add_kiosk', kiosk: 4, id: 'w1-a' };
 const REMOVE: ChangeRequest = { op: 'change', change: 'remove', kiosk: 2, id: 'w1-b' };

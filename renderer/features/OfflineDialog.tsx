@@ -2,7 +2,7 @@ import { messages } from '../messages';
 import { Dialog } from '../ui/Dialog';
 
 /** Replaces a dialog that needs the log while the kiosk sells alone, so that nobody counts or pays out money in vain. */
-export function NetworkDialog({ title, onClose }: { title: string; onClose: () => void }) {
+export function OfflineDialog({ title, onClose }: { title: string; onClose: () => void }) {
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="dialog-warning">{messages.reserve.notNow}</p>

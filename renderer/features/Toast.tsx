@@ -1,18 +1,19 @@
 import { useRef, useState } from 'react';
-import { useLayoutEffect } from './effects';
-import { errorToFault, type Fault, FaultText } from './Fault';
+import { isRepeatedTap } from '../input/touch';
+import { useLayoutEffect } from '../ui/effects';
+import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { OpenButton } from './OpenButton';
 
 interface Outcome {
-  readonly said: string | Fault;
+  readonly content: string | DisplayError;
   readonly file: string | undefined;
 }
 
 let show: ((outcome: Outcome) => void) | null = null;
 
 /** Says how an action went, until the next touch. @param file a saved file that can be opened */
-export function toast(said: string | Fault, file?: string): void {
-  show?.({ said, file });
+export function toast(content: string | DisplayError, file?: string): void {
+  show?.({ content, file });
 }
 
 /** The place for `toast`. It lies on top of the screen, so nothing moves, and touches go through it. */
@@ -22,9 +23,9 @@ export function Toast() {
   useLayoutEffect(() => {
     show = setOutcome;
     popover.current?.togglePopover(outcome !== null);
-    const hide = ({ target, detail }: MouseEvent) => {
+    const hide = (click: MouseEvent) => {
       // The second tap of a double tap comes before anybody has read it.
-      if (detail <= 1 && !popover.current?.contains(target as Node)) setOutcome(null);
+      if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setOutcome(null);
     };
     document.addEventListener('click', hide, true);
     return () => {
@@ -32,13 +33,13 @@ export function Toast() {
       show = null;
     };
   }, [outcome]);
-  const { said = '', file } = outcome ?? {};
+  const { content = '', file } = outcome ?? {};
   return (
     <div aria-live="polite">
       <div ref={popover} className="toast not-printed" popover="manual">
-        <p className={`job ${typeof said === 'string' ? 'job-good' : 'job-bad'}`}>
-          <span data-testid="toast">{typeof said === 'string' ? said : <FaultText fault={said} />}</span>
-          {file !== undefined && <OpenButton file={file} onError={(error) => toast(errorToFault(error))} />}
+        <p className={`job ${typeof content === 'string' ? 'job-good' : 'job-bad'}`}>
+          <span data-testid="toast">{typeof content === 'string' ? content : <ErrorText error={content} />}</span>
+          {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
         </p>
       </div>
     </div>

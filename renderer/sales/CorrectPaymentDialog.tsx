@@ -1,28 +1,28 @@
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { useAction } from '../api/useAction';
-import { NetworkDialog } from '../features/NetworkDialog';
+import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
+import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { FaultLine } from '../ui/Fault';
+import { ErrorLine } from '../ui/errors';
 
-interface CorrectDialogProps {
+interface CorrectPaymentDialogProps {
   readonly sale: SaleView;
   readonly view: KioskView;
   readonly onClose: () => void;
 }
 
 /** Corrects how a sale was paid. */
-export function CorrectDialog({ sale, view, onClose }: CorrectDialogProps) {
-  const { run, busy, fault, dialog } = useAction(onClose);
+export function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps) {
+  const { run, busy, error, dialog } = useAction(onClose);
   const correct = async (kind: 'cash' | 'card') => {
     if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
   };
-  if (isOffline(view) && !busy && fault === null) return <NetworkDialog title={messages.sales.correct} onClose={onClose} />;
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.correct} onClose={onClose} />;
   return (
     <Dialog title={messages.sales.correct} onClose={onClose}>
       <p>{messages.sales.correctText}</p>
-      <FaultLine fault={fault} />
+      <ErrorLine error={error} />
       <DialogActions close={messages.payment.cancel} onClose={onClose}>
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)

@@ -1,11 +1,24 @@
 import { useLayoutEffect } from '../ui/effects';
 
+/** Whether a click is the second (or a later) tap of a double tap. */
+export function isRepeatedTap({ detail }: { readonly detail: number }): boolean {
+  return detail > 1;
+}
+
+/** Returns a click handler that ignores the second tap of a double tap. Use it for a button that the first tap may move under the finger. */
+export function singleTap(onTap: () => void): (click: { readonly detail: number }) => void {
+  return (click) => {
+    if (!isRepeatedTap(click)) onTap();
+  };
+}
+
 /**
- * Separates touch from keyboard in the whole page. A touched button gets no focus, so Enter still means the screen's own action (Sell)
- * and does not press that button again. A button reached by Tab keeps Enter. Holding Enter counts once, so that it does not sell and then
- * print. So does a double tap that opens or closes a dialog: its second tap would hit whatever has appeared under the finger.
+ * Installs three rules that make touch and keyboard input safe to mix in the whole page:
+ * - A tapped button does not get the focus, so Enter still runs the screen's main action (Sell) instead of pressing that button again.
+ * - Holding Enter down counts as one press, so that it does not sell and then print.
+ * - If the first tap of a double tap opens or closes a dialog, the second is ignored: it would hit whatever has appeared under the finger.
  */
-export function useTouchManners(): void {
+export function useTouchInput(): void {
   useLayoutEffect(() => {
     const onMouseDown = (event: MouseEvent) => {
       if (!(event.target instanceof Element) || event.target.closest('button') === null) return;

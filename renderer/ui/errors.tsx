@@ -1,0 +1,65 @@
+import { createContext, useContext, useState } from 'react';
+import type { Refusal } from '../../shared/api/responses';
+import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
+import { messages } from '../messages';
+import { capitalize } from './format';
+
+/** An error on a screen. */
+export interface DisplayError {
+  /** A short code, the same in every language, to tell on the phone. Null for an input error, which the clerk can correct. */
+  readonly code: string | null;
+  /** The reason and what to do, in the current language. */
+  readonly format: () => string;
+}
+
+export function messageError(said: LocalizedMessage): DisplayError {
+  return { code: said.code, format: () => messages.formatMessage(said) };
+}
+
+/** Why a request got no answer. */
+export function toDisplayError(error: unknown): DisplayError {
+  return messageError(describeError(error));
+}
+
+/** A refusal without a code has only its English text. */
+export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'>): DisplayError {
+  return said === undefined ? { code: null, format: () => message } : messageError(said);
+}
+
+/** An input error. */
+export function inputError(format: () => string): DisplayError {
+  return { code: null, format };
+}
+
+/** This kiosk's number; null before the machine is set up. */
+export const KioskIdContext = createContext<number | null>(null);
+
+/** An error: the reason and what to do, then the kiosk and the code to tell on the phone. */
+export function ErrorText({ error: { code, format } }: { error: DisplayError }) {
+  return (
+    <span className="fault">
+      {capitalize(format())}
+      {code !== null && <ErrorCode code={code} />}
+    </span>
+  );
+}
+
+export function ErrorCode({ code }: { code: string }) {
+  return (
+    <span className="fault-code" data-testid="fault-code">
+      {messages.errorCode(useContext(KioskIdContext), code)}
+    </span>
+  );
+}
+
+/** An error in its own line. If the same error happens again, it is shown and read out again. */
+export function ErrorLine({ error, className = 'job job-bad' }: { error: DisplayError | Error | null; className?: string }) {
+  const [shown, setShown] = useState({ error, count: 0 });
+  if (shown.error !== error) setShown({ error, count: shown.count + 1 });
+  if (error === null) return null;
+  return (
+    <p key={shown.count} className={className} role="alert">
+      <ErrorText error={error instanceof Error ? toDisplayError(error) : error} />
+    </p>
+  );
+}
