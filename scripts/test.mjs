@@ -16,7 +16,7 @@ npm test -- all               run all tests: lint, types, unit, live, platforms,
 npm test -- lint types        run only these
 
   unit      every folder, with the simulator
-  live      real kiosks without windows
+  live      real kiosks without windows, and the red variants of the simulator
   platforms kiosks and npm scripts with Node for Windows under Wine, and actionlint
   selling   the main job in real windows, a part of e2e
   e2e       all tests with windows, and the packaged app
