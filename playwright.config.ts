@@ -18,7 +18,8 @@ delete process.env.CUPS_SERVER;
  */
 const displays = process.env.QK_DISPLAYS?.split(',') ?? [];
 const display = displays[Number(process.env.TEST_PARALLEL_INDEX)];
-if (display !== undefined) process.env.DISPLAY = display;
+// A worker that starts Playwright again passes on only its own display.
+if (display !== undefined) Object.assign(process.env, { DISPLAY: display, QK_DISPLAYS: display });
 
 export default defineConfig({
   testDir: 'e2e',

@@ -95,8 +95,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   const picture = (kiosk: KioskId, name: string) => page(kiosk).screenshot({ path: info.outputPath(`${name}.png`) });
 
   await test.step('first run: a manager, an event of three prices, two clerks', async () => {
-    await cluster.openAll(KIOSKS);
-    await cluster.selling(...KIOSKS);
+    await cluster.openSite(...KIOSKS);
     await createManager(page(1), MANAGER.name, MANAGER.pin);
     await go(page(1), 'Console');
     expect(await type(page(1), 'event create cup --capacity 300 --price adult=18.00,child=7.50,guest=0 --name City cup')).toContain('cup');

@@ -11,10 +11,7 @@ const SLOW_MS = 40_000;
 const NEWCOMER = 6;
 
 test('an unknown kiosk connects to the others, is listed by its name, and can be added with one click', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await go(page, 'Kiosks');
   const newcomerCard = page.getByTestId(`kiosk-${NEWCOMER}`);
   await expect(page.getByTestId('kiosk-1')).toBeVisible();

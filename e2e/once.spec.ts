@@ -14,13 +14,6 @@ const button = (within: Page | Locator, name: string | RegExp) => within.getByRo
 const dialog = (page: Page) => page.getByRole('dialog').last();
 const checking = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
-async function openSite(cluster: Cluster): Promise<Page> {
-  cluster.runHeadless(2, 3);
-  const { page } = await cluster.open(1);
-  await cluster.selling(1);
-  return page;
-}
-
 /** Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. */
 async function stallNextChange(cluster: Cluster): Promise<void> {
   await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
@@ -84,7 +77,7 @@ async function fillRefundDialog(page: Page): Promise<Locator> {
 }
 
 test('the actions of the counter and the gate', async ({ cluster }) => {
-  const page = await openSite(cluster);
+  const { page } = await cluster.openSite(1);
   const text = (words: string) => page.getByText(words).first();
   const refunded = (amount: string) => page.getByTestId('delayed-action').filter({ hasText: `Give back ${amount}` });
   const report = (words: string) => page.getByTestId('shift-report').filter({ hasText: words });
@@ -155,7 +148,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 });
 
 test('the actions of a manager', async ({ cluster }) => {
-  const page = await openSite(cluster);
+  const { page } = await cluster.openSite(1);
   const text = (words: string) => page.getByText(words).first();
   await createManager(page, 'Maria', '4711');
   await go(page, 'Events');
@@ -221,7 +214,7 @@ test('the actions of a manager', async ({ cluster }) => {
 });
 
 test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }, info) => {
-  let page = await openSite(cluster);
+  let { page } = await cluster.openSite(1);
   await createManager(page, 'Maria', '4711');
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
   await signOut(page, 'Maria');

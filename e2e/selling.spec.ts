@@ -2,6 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './harness/cluster';
 import { execute } from './helpers/api';
+import { go } from './helpers/clerk';
 import { Keys } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
@@ -9,8 +10,7 @@ import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper'
 test.describe.configure({ mode: 'parallel' });
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2, 3);
   const page = cluster.page(1);
   await sell(page, 2, 'match');
   await expect(result(page)).toHaveAttribute('data-state', 'sold');
@@ -37,8 +37,7 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
 });
 
 test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }, info) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2, 3);
   const leader = await cluster.leader(1);
   const [other = 0, third = 0] = [1, 2, 3].filter((id) => id !== leader);
   expect(await sellAndDismiss(cluster.page(leader), 3)).toBe('Tickets 1-3');
@@ -65,12 +64,11 @@ test("the leader's window is closed during sales: the others continue, and it ca
 });
 
 test('two more kiosks are started and added from the window', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2, 3);
   await sellAndDismiss(cluster.page(2), 4);
   await cluster.openAll([4, 5]);
   const page = cluster.page(2);
-  await page.getByRole('navigation').getByRole('button', { name: 'Kiosks' }).click();
+  await go(page, 'Kiosks');
   const keys = new Keys(page);
   // As each kiosk says itself.
   for (const id of [1, 2, 3, 4, 5]) await expect(page.getByTestId(`kiosk-${id}`)).toContainText('PDF to a folder');
@@ -92,40 +90,37 @@ test('two more kiosks are started and added from the window', async ({ cluster }
 });
 
 test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(3);
   await sellAndDismiss(cluster.page(3), 1);
-  await cluster.close(1);
-  await cluster.close(2);
+  await cluster.endAll([1, 2]);
   const page = cluster.page(3);
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
   await expect(page.getByTestId('majority-bar')).toContainText('Cut off');
   await expect(page.getByText('this kiosk reaches 1 of 3 members')).toBeVisible();
-  await page.getByRole('navigation').getByRole('button', { name: 'Kiosks' }).click();
+  await go(page, 'Kiosks');
   await expect(page.getByTestId('kiosk-1')).toContainText(/Not connected, (seen just now|last seen \d+ s ago)/);
   await expect(page.getByTestId('kiosk-3')).toContainText('up to date');
   await expect(page.getByTestId('mesh').getByRole('img')).toHaveAccessibleName(/^Connections\.?$/);
   for (const name of ['Remove kiosk 1', 'Make kiosk 1 the leader']) await expect(page.getByRole('button', { name })).toBeDisabled();
-  await page.getByRole('navigation').getByRole('button', { name: 'Sell' }).click();
+  await go(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.sell-button')).toBeDisabled();
   // The console answers with text, at once.
-  await page.getByRole('navigation').getByRole('button', { name: 'Console' }).click();
+  await go(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('buy 1');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('log')).toContainText('buy: no_majority: nothing was sold');
   await page.getByRole('textbox', { name: 'Command' }).fill('show');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('log')).toContainText('last known, not confirmed');
-  await cluster.open(2);
+  cluster.runHeadless(2);
   await cluster.selling(3);
-  await page.getByRole('navigation').getByRole('button', { name: 'Sell' }).click();
+  await go(page, 'Sell');
   expect(await sellAndDismiss(page, 1)).toBe('Ticket 2');
 });
 
 test('two kiosks ask for the last ticket: one sells it, and the other says sold out', async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2);
   const first = cluster.page(1);
   const second = cluster.page(2);
   const pages = [first, second];
@@ -168,10 +163,7 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
 });
 
 test('a past event is replaced by the next one', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   const action = { kind: 'change', event: 'match', starts: '2026-11-28T19:00:00-08:00' } as const;
   expect(await execute(page, { op: 'event', action })).toMatchObject({ ok: true });
   await page.reload();
@@ -182,10 +174,7 @@ test('a past event is replaced by the next one', async ({ cluster }) => {
 });
 
 test('if too few tickets are left, the rest is offered and sold with one click', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await sell(page, 8, 'final');
   await page.getByRole('button', { name: 'Later' }).click();
   await page.locator('.event', { hasText: 'final' }).click();
@@ -200,8 +189,7 @@ test('if too few tickets are left, the rest is offered and sold with one click',
 
 const CHECKING = 'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives (S19)';
 test(CHECKING, onlyInElectron('it crashes the page, which the main process then loads again'), async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2, 3);
   const leader = await cluster.leader(1);
   const others = [1, 2, 3].filter((id) => id !== leader);
   const { app, page } = cluster.kiosk(leader);
@@ -245,10 +233,7 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
 test('printed tickets are readable, and their code is signed by the site', async ({ cluster }) => {
   const why = whyNoPdfTools();
   test.skip(why !== null, why ?? '');
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await sell(page, 3, 'match');
   const dialog = page.getByRole('dialog', { name: 'Print tickets' });
   const folder = path.join(cluster.data(1), 'tickets');
@@ -289,10 +274,7 @@ test('printed tickets are readable, and their code is signed by the site', async
 });
 
 test('keys work as soon as the screen is visible', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await page.addInitScript(() => {
     const observer = new MutationObserver(() => {
       if (document.querySelector('.event') === null) return;

@@ -10,8 +10,7 @@ const test = base.extend<{ three: Cluster }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
   three: async ({}, use) => {
     const cluster = await Cluster.make(SEASON, 3, 3);
-    await cluster.openAll([1, 2, 3]);
-    await cluster.selling(1, 2, 3);
+    await cluster.openSite(1, 2, 3);
     await use(cluster);
     await cluster.remove();
   },

@@ -53,8 +53,7 @@ async function sellIntoTheDark(
   seller: 'follower' | 'leader' = 'follower',
   before: (page: Page) => Promise<void> = async () => undefined,
 ): Promise<{ readonly clerk: number; readonly others: readonly number[] }> {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(...SITE);
   const leader = await cluster.leader(1);
   const clerk = seller === 'leader' ? leader : SITE.find((id) => id !== leader)!;
   const others = SITE.filter((id) => id !== clerk);
@@ -160,8 +159,7 @@ test('S22: the leader cancels its own sale while it is cut off', async ({ cluste
 });
 
 test('S23: unprinted tickets are offered again after a power cut, and are then printed as copies', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(...SITE);
   await sellAndDismiss(cluster.page(1), 2);
   await sell(cluster.page(2), 1);
   await cluster.close(1);
@@ -197,8 +195,7 @@ test('S23: unprinted tickets are offered again after a power cut, and are then p
 });
 
 test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(1);
   const first = cluster.page(1);
   await sell(first, 2);
   // A file is in the place of the ticket folder.
@@ -226,8 +223,7 @@ test('S23: a failed print is offered again, also after a power cut, and is no co
 });
 
 test('S23: tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(1, 2);
   const first = cluster.page(1);
   await writeFile(path.join(cluster.data(1), 'tickets'), '');
   await sell(first, 2);
@@ -255,8 +251,7 @@ test('S23: tickets that a dead kiosk began to print are offered at another one',
 });
 
 test('S14: a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(1, 3);
   await sellAndDismiss(cluster.page(1), 3);
   await cluster.close(3);
   await cluster.loseData(3);
@@ -280,8 +275,7 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
 });
 
 test('S31, S32: the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(...SITE);
   const leader = await cluster.leader(1);
   const [at = 0, next = 0] = SITE.filter((id) => id !== leader);
   const page = cluster.page(at);
@@ -310,8 +304,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
 });
 
 test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(...SITE);
   const leader = await cluster.leader(1);
   const page = cluster.page(SITE.find((id) => id !== leader)!);
   await go(page, 'Kiosks');
@@ -332,8 +325,7 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
 });
 
 test('S12: a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(...SITE);
   const journal = path.join(cluster.data(2), 'journal-000001.db');
   await rename(journal, `${journal}.away`);
   await sellAndDismiss(cluster.page(1), 1);
@@ -347,8 +339,7 @@ test('S12: a failing disk stops the kiosk with a message, and the others continu
 });
 
 test('the log describes every kind of entry, and shows its age without a majority', async ({ cluster }) => {
-  await cluster.openAll(SITE);
-  await cluster.selling(...SITE);
+  await cluster.openSite(1);
   const page = cluster.page(1);
   await go(page, 'Console');
   await type(page, 'buy 3 --id first', 'sold tickets 1-3');
@@ -374,8 +365,7 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await expect(row('Kiosk 3 moves to 127.0.0.1:1')).toContainText(/members 1 2 3, in force from slot \d+/);
   const state = page.locator('.log-state');
   await expect(state).toContainText('Confirmed');
-  await cluster.close(2);
-  await cluster.close(3);
+  await cluster.endAll([2, 3]);
   await expect(state).toContainText(/Not confirmed, \d+ s old/);
   await expect(page.getByTestId('why')).toContainText(/\d+ s old and not confirmed/);
   await go(page, 'Console');

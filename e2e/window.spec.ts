@@ -4,18 +4,15 @@ import { runInKioskThread } from './harness/kioskThread';
 import { runProgram } from './harness/process';
 import { call } from './helpers/api';
 import { type } from './helpers/boxOffice';
-import { openAlone } from './helpers/clerk';
+import { go, openAlone } from './helpers/clerk';
 
 const ONE_EVENT = ['--event', 'match=100:1200'];
 test.use({ site: ONE_EVENT });
 
 test('the log shows the state first, then every committed entry, and prints a past sale', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   for (const n of [1, 2]) await sellAndDismiss(page, n);
-  await page.getByRole('navigation').getByRole('button', { name: 'Log' }).click();
+  await go(page, 'Log');
   await expect(page.locator('.log-state')).toContainText('match 97 of 100 left');
   const rows = page.locator('.log-row');
   await expect(rows.first()).toContainText('Buy 2 × match, Adult → sale');
@@ -31,10 +28,7 @@ test('the log shows the state first, then every committed entry, and prints a pa
 });
 
 test('scanning a ticket or another barcode on the Sell screen sells nothing', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   for (const code of ['QK21A4', '0012345678905', '4A5']) {
     await page.keyboard.type(code);
     await page.keyboard.press('Enter');
@@ -44,10 +38,7 @@ test('scanning a ticket or another barcode on the Sell screen sells nothing', as
 });
 
 test('the keyboard is enough to sell and print; the console answers like the client', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await page.keyboard.press('1');
   await page.keyboard.press('2');
   await expect(page.getByTestId('quantity')).toHaveText('12');
@@ -57,7 +48,7 @@ test('the keyboard is enough to sell and print; the console answers like the cli
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('print-job')).toContainText('Saved as');
   await page.keyboard.press('Enter');
-  await page.getByRole('navigation').getByRole('button', { name: 'Console' }).click();
+  await go(page, 'Console');
   const output = page.getByRole('log');
   await type(page, 'buy 2');
   await expect(output).toContainText('sold tickets 13-14 match/adult -> sale');
@@ -110,7 +101,7 @@ test('the page loads the code of another screen when it is opened', async ({ clu
   await expect(page.locator('.frame')).toBeVisible();
   await expect(named('index')).toBeAttached();
   await expect(named('commandLine')).not.toBeAttached();
-  await page.getByRole('navigation').getByRole('button', { name: 'Console' }).click();
+  await go(page, 'Console');
   await expect(named('commandLine')).toBeAttached();
 });
 
@@ -122,8 +113,7 @@ async function clientSays(cluster: Cluster, kiosk: number, line: string): Promis
 
 const SLEPT = 'a leader that slept checks whether it still leads; a data folder has one window; an uncaught error ends the process';
 test(SLEPT, onlyInElectron('it is about the main process and its window'), async ({ cluster }) => {
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2, 3);
+  await cluster.openSite(1, 2, 3);
   const leader = await cluster.leader(1);
   const { app, page } = cluster.kiosk(leader);
   const ballot = async () => (await call(page, 'view')).ballot;
@@ -171,16 +161,13 @@ test(THREADS, onlyInElectron('it is about the threads of the main process'), asy
 });
 
 test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ cluster }) => {
-  cluster.runHeadless(2, 3);
-  await cluster.open(1);
-  await cluster.selling(1);
-  const { app, page } = cluster.kiosk(1);
+  const { app, page } = await cluster.openSite(1);
   await sellAndDismiss(page, 1);
   await page.reload();
   await expect(page.locator('.event', { hasText: 'match' })).toContainText('99 of 100 left');
   const child = app.process();
   const ended = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
-  await page.getByRole('navigation').getByRole('button', { name: 'Console' }).click();
+  await go(page, 'Console');
   await page.getByRole('textbox', { name: 'Command' }).fill('exit');
   await page.keyboard.press('Enter').catch(() => undefined);
   expect(await ended).toBe('SIGKILL');
@@ -189,8 +176,7 @@ test('exit in the console kills the process; a reloaded page connects to its kio
 test('the screen warns of a certificate that expires soon, until there is a new one', async ({ cluster }) => {
   const renew = (...more: readonly string[]) => runProgram('site', 'renew', cluster.siteFolder, '--kiosk', '1', ...more);
   await renew('--days', '30');
-  await cluster.openAll([1, 2, 3]);
-  await cluster.selling(1, 2);
+  await cluster.openSite(1, 2);
   const notice = (kiosk: number) => cluster.page(kiosk).getByTestId('certificate');
   await expect(notice(1)).toContainText(/expires on .*20\d\d/);
   await expect(notice(1)).toContainText('Tell the operator');

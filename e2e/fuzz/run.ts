@@ -5,7 +5,6 @@ import type { Hello } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
 import type { Response } from '../../shared/api/responses';
-import type { StatusResponse } from '../../shared/commands/status';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { Site } from '../harness/site';
 import { ATTACKS } from './attacks';
@@ -67,10 +66,10 @@ export async function openSite(programs?: string): Promise<Site> {
 /** Sends malformed frames and messages to the leader while all three kiosks sell. The seed decides what is sent, but not the timing. */
 export async function fuzz(site: Site, count: number, seed: number, onProgress: (sent: number) => void = () => {}): Promise<FuzzResult> {
   const random = new Random(seed);
-  const status = (await site.ask(MEMBERS[0], { op: 'status' })) as StatusResponse;
+  const status = await site.status(MEMBERS[0]);
   const victim = status.leader ?? MEMBERS[0];
   const target = await targetAt(site, victim);
-  const { pid } = (await site.ask(victim, { op: 'status' })) as StatusResponse;
+  const { pid } = await site.status(victim);
   const memoryBefore = await memoryOf(pid);
   const failures: string[] = [];
 
@@ -89,7 +88,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const seconds = (performance.now() - began) / 1_000;
   const attacked = latencies((await Promise.all(sellers.map((seller) => seller.stop()))).flat());
 
-  const after = (await site.ask(victim, { op: 'status' })) as StatusResponse;
+  const after = await site.status(victim);
   if (after.pid !== pid || after.problem !== null)
     failures.push(`kiosk ${victim} is not well: process ${pid}, then ${after.pid}, ${after.problem}`);
   // The attacker's previous link may still exist.
@@ -178,7 +177,7 @@ class Sender {
     }
     // Its answer to a later request shows that it has read all of them, or nearly all.
     const asked = performance.now();
-    await this.site.ask(this.victim, { op: 'status' });
+    await this.site.status(this.victim);
     this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - asked);
   }
 

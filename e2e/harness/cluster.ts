@@ -83,6 +83,14 @@ export class Cluster extends Site {
     for (const id of ids) this.launch(id);
   }
 
+  /** Starts kiosks 1 to 3, but only the given ones with a window, and waits until those sell. Returns the first window. */
+  async openSite(...windows: number[]): Promise<KioskWindow> {
+    this.runHeadless(...[1, 2, 3].filter((id) => !windows.includes(id)));
+    await this.openAll(windows);
+    await this.selling(...windows);
+    return this.kiosk(windows[0]!);
+  }
+
   /** Starts the app for a kiosk whose window is open already. Resolves when the new process has ended. */
   async startAgain(id: number): Promise<{ readonly status: number | string; readonly stderr: string }> {
     const { executablePath, args, sandbox } = this.electron;
@@ -154,6 +162,7 @@ export class Cluster extends Site {
     return Number(/kiosk (\d+) leads/.exec((await bar.textContent()) ?? '')![1]);
   }
 
+  /** Waits until the windows of these kiosks say that they can sell. */
   async selling(...ids: number[]): Promise<void> {
     for (const id of ids) await expect(this.page(id).getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   }

@@ -1,12 +1,11 @@
 import { expect } from 'vitest';
 import type { LogEntryView } from '../../shared/api/responses';
-import type { StatusResponse } from '../../shared/commands/status';
 import type { DiskSite } from './diskSite';
 
 /** Enough for an election on a busy machine. */
 export const POLL = { timeout: 20_000 };
 export const THREE = [1, 2, 3] as const;
-/** Open requests of a killed kiosk are not awaited. Their outcome is recorded as unknown. */
+/** A short timeout keeps sales flowing while a kiosk is killed. A request that times out is recorded as unknown. */
 const SHORT_TIMEOUT_MS = 500;
 
 /** Waits until the kiosk sells, with one request id. */
@@ -45,9 +44,9 @@ export async function keepSelling(at: DiskSite, kiosk: number, isOver: () => boo
 
 export type Role = 'leader' | 'follower';
 
-/** The kiosk with this role, followed by the others. */
+/** Returns the kiosks, with one that has this role in first place. */
 export async function byRole(at: DiskSite, kiosks: readonly number[], role: Role): Promise<readonly [number, ...number[]]> {
-  const { leader } = (await at.ask(kiosks[0]!, { op: 'status' })) as StatusResponse;
+  const { leader } = await at.status(kiosks[0]!);
   const victim = kiosks.find((kiosk) => (kiosk === leader) === (role === 'leader'))!;
   return [victim, ...kiosks.filter((kiosk) => kiosk !== victim)];
 }

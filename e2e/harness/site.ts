@@ -11,6 +11,7 @@ import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
 import type { ShowResponse } from '../../shared/commands/show';
+import type { StatusResponse } from '../../shared/commands/status';
 import type { SiteFile } from '../../shared/domain/site';
 import type { Hosts } from './hosts';
 import { type Command, output, PROGRAMS, programCommand, TestProcess } from './process';
@@ -182,6 +183,10 @@ export class Site {
   async ask(kiosk: number, request: Request): Promise<Response> {
     const connection = await this.connect(kiosk);
     return connection.execute(request).finally(() => connection.close());
+  }
+
+  async status(kiosk: number): Promise<StatusResponse> {
+    return (await this.ask(kiosk, { op: 'status' })) as StatusResponse;
   }
 
   /** Like `ask`, but retries while the kiosks elect a leader or a write is slow. @throws Error if the request is refused */

@@ -16,8 +16,8 @@ export interface LinkQuality {
 const BUFFER_MS = 1_000;
 const VXLAN_PORT = 4_789;
 const VXLAN_HEADER_BYTES = 8;
-/** The host of the exchange. No kiosk has this id. */
-const EXCHANGE = 99;
+/** The host of the relay. No kiosk has this id. */
+const RELAY = 99;
 
 /** Opens a socket on another host and passes it to this process. */
 const LISTEN = `
@@ -46,32 +46,32 @@ export class SlowNetwork {
     socket.on('message', (packet, { address }) => this.queue('from', Number(address.split('.')[3])).take(packet));
   }
 
-  /** The links, or why they are impossible here. */
+  /** Returns the network, or the reason why this machine can't create it. */
   static async open(kiosks: readonly number[]): Promise<SlowNetwork | string> {
-    const hosts = await Hosts.open([...kiosks, EXCHANGE]);
+    const hosts = await Hosts.open([...kiosks, RELAY]);
     if (typeof hosts === 'string') return hosts;
     try {
-      const exchange = hosts.address(EXCHANGE);
+      const relay = hosts.address(RELAY);
       const connect = async (kiosk: number) => {
         const others = kiosks.filter((other) => other !== kiosk);
         for (const command of [
-          `ip link add line type vxlan id 1 remote ${exchange} dstport ${VXLAN_PORT} dev cable${kiosk}`,
+          `ip link add line type vxlan id 1 remote ${relay} dstport ${VXLAN_PORT} dev cable${kiosk}`,
           // Packets have a realistic size, and checksums.
           `ip link set line address ${macAddress(kiosk)} gso_max_segs 1 up`,
           'iptables -t mangle -A POSTROUTING -o line -j CHECKSUM --checksum-fill',
           `ip addr add ${addressOf(kiosk)}/24 dev line`,
-          // Real links do not carry requests for hardware addresses.
+          // Static neighbours keep ARP requests off the slow links.
           ...others.map((other) => `ip neigh add ${addressOf(other)} lladdr ${macAddress(other)} dev line nud permanent`),
           // Multicast would let the kiosks bypass the links.
-          `iptables -A INPUT -i cable${kiosk} ! -s ${exchange} -j DROP`,
+          `iptables -A INPUT -i cable${kiosk} ! -s ${relay} -j DROP`,
         ])
           await hosts.run(kiosk, command);
       };
       await Promise.all(kiosks.map(connect));
-      return new SlowNetwork(hosts, kiosks, await hosts.openSocket<Socket>(EXCHANGE, LISTEN));
+      return new SlowNetwork(hosts, kiosks, await hosts.openSocket<Socket>(RELAY, LISTEN));
     } catch (error) {
       await hosts.close();
-      return `needs lines between hosts, which can't be made here: ${(error as Error).message}`;
+      return `can't create slow links between hosts: ${(error as Error).message}`;
     }
   }
 
@@ -105,7 +105,7 @@ export class SlowNetwork {
     return this.queues.get(`${direction} ${kiosk}`)!;
   }
 
-  /** The receivers, by hardware address: its last byte is the kiosk, and an odd first byte means all. */
+  /** Forwards a packet by its destination MAC address. The last byte of that is the kiosk's id, and an odd first byte means all kiosks. */
   private pass(from: number, packet: Buffer): void {
     const isForAll = packet[VXLAN_HEADER_BYTES]! % 2 === 1;
     const to = packet[VXLAN_HEADER_BYTES + 5];
@@ -113,7 +113,7 @@ export class SlowNetwork {
   }
 }
 
-/** Keeps the order of the packets, as TCP expects. */
+/** One direction of a link. It delays and drops packets, but keeps their order. */
 class PacketQueue {
   quality: LinkQuality = {};
   passed = 0;
@@ -160,7 +160,7 @@ function addressOf(kiosk: number): string {
   return `10.78.0.${kiosk}`;
 }
 
-/** Its last byte is the kiosk. */
+/** Returns a kiosk's MAC address, which ends with the kiosk's id. */
 function macAddress(kiosk: number): string {
   return `02:00:00:00:00:${kiosk.toString(16).padStart(2, '0')}`;
 }

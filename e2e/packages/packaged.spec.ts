@@ -106,8 +106,7 @@ test("three packaged kiosks of a normal user sell in Chromium's sandbox, and con
     const executablePath = await user.launcher(copy.executable, { DISPLAY: await user.startDisplay() });
     cluster = await Cluster.make(['--event', 'match=100:1200'], 3, 3, { executablePath, args: [], sandbox: true });
     await user.owns(cluster.folder);
-    await cluster.openAll([1, 2, 3]);
-    await cluster.selling(1, 2, 3);
+    await cluster.openSite(1, 2, 3);
     await sellAndDismiss(cluster.page(1), 2);
     expect(await cluster.kiosk(1).app.evaluate(({ app }) => app.isPackaged)).toBe(true);
     const leader = await cluster.leader(1);

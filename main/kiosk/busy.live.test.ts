@@ -2,7 +2,6 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
 import { byRole, checkBooks, sellsAt, THREE } from '../../e2e/harness/sales';
-import type { StatusResponse } from '../../shared/commands/status';
 
 const BUSY = 30;
 /** They end by themselves if the test does not end them. */
@@ -26,7 +25,7 @@ describe('on a machine with thirty busy processes', { timeout: 120_000 }, () => 
     const [leader, ...others] = await byRole(site, THREE, 'leader');
     await site.end(leader);
     for (const kiosk of others) await sellsAt(site, kiosk);
-    const { ballot } = (await site.ask(others[0]!, { op: 'status' })) as StatusResponse;
+    const { ballot } = await site.status(others[0]!);
     expect(Number(ballot!.split('.')[0]), ballot!).toBeLessThanOrEqual(ROUNDS_MAX);
     await checkBooks(site, others);
   });

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { Clock, findClockLibrary } from '../../e2e/harness/clock';
 import { Site } from '../../e2e/harness/site';
 import type { ShowResponse } from '../../shared/commands/show';
-import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 
 const HOUR_S = 3_600;
@@ -16,9 +15,8 @@ it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the ri
     await clock.jump(13 * HOUR_S);
     const begun = Date.now();
     await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
-    const status = async () => (await site.ask(2, { op: 'status' })) as StatusResponse;
-    await expect.poll(async () => (await status()).warnings.join(), POLL).toContain("this machine's clock is 13 h 0 min ahead");
-    await expect.poll(async () => (await status()).leader, POLL).not.toBe(2);
+    await expect.poll(async () => (await site.status(2)).warnings.join(), POLL).toContain("this machine's clock is 13 h 0 min ahead");
+    await expect.poll(async () => (await site.status(2)).leader, POLL).not.toBe(2);
     expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
     const { log } = (await site.ask(1, { op: 'show' })) as ShowResponse;
     const sold = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;

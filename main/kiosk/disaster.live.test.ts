@@ -121,7 +121,7 @@ describe('a site that is lost', () => {
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
       await expect
-        .poll(() => site.ask(kiosk, { op: 'status' }), POLL)
+        .poll(() => site.status(kiosk), POLL)
         .toMatchObject({
           role: 'faulty',
           problem: expect.stringMatching(
@@ -144,11 +144,11 @@ describe('a site that is lost', () => {
     await rm(site.data(2), { recursive: true });
     // It is not reachable, and later never started again.
     site.signal(3, 'SIGSTOP');
-    await expect.poll(() => site.ask(1, { op: 'status' }), POLL).toMatchObject({ majority: false });
+    await expect.poll(() => site.status(1), POLL).toMatchObject({ majority: false });
     expect(await site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });
     site.signal(3, 'SIGCONT');
     await site.start(2);
-    await expect.poll(() => site.ask(2, { op: 'status' }), POLL).toMatchObject({ connected: [3] });
+    await expect.poll(() => site.status(2), POLL).toMatchObject({ connected: [3] });
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2, timeoutMs: 20_000 })).toMatchObject({ ok: true });
     expect(await sells(2, 'new')).toEqual([100]);
   });

@@ -76,14 +76,12 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   for (const kiosk of THREE) await sellsAt(at, kiosk);
   let hangs = false;
   const seller = keepSelling(at, 1, () => hangs);
-  await expect
-    .poll(() => at.ask(3, { op: 'status' }), POLL)
-    .toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
+  await expect.poll(() => at.status(3), POLL).toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
   expect(await at.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
   hangs = true;
   await seller;
   await sell(at, 1, 3);
-  await expect.poll(() => at.ask(3, { op: 'status' }), { timeout: 40_000 }).toMatchObject({ problem: null });
+  await expect.poll(() => at.status(3), { timeout: 40_000 }).toMatchObject({ problem: null });
   await sellsAt(at, 3);
   await checkBooks(at, THREE);
 });
@@ -116,7 +114,7 @@ it('a kiosk still answers if its disk hangs for so long that writes to the page 
   let hangs = false;
   const seller = keepSelling(at, 1, () => hangs);
   await expect
-    .poll(() => at.ask(3, { op: 'status' }), { timeout: 10_000 })
+    .poll(() => at.status(3), { timeout: 10_000 })
     .toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
   hangs = true;
   await seller;
@@ -131,15 +129,13 @@ it.for(['leader', 'follower'] as const)(
     await at.freezeDisk(victim);
     let over = false;
     const seller = keepSelling(at, others[0]!, () => over);
-    await expect
-      .poll(() => at.ask(victim, { op: 'status' }), POLL)
-      .toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
+    await expect.poll(() => at.status(victim), POLL).toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
     expect(await at.buy(victim)).toMatchObject({ ok: false, reason: 'faulty' });
     over = true;
     await seller;
     for (const kiosk of others) await sell(at, kiosk, 3);
     await at.thawDisk();
-    await expect.poll(() => at.ask(victim, { op: 'status' }), POLL).toMatchObject({ problem: null });
+    await expect.poll(() => at.status(victim), POLL).toMatchObject({ problem: null });
     await sellsAt(at, victim);
     await checkBooks(at, THREE);
   },
@@ -171,7 +167,7 @@ describe('a disk that fails (S12)', TEST_TIMEOUT, () => {
       for (const kiosk of others) {
         await sellsAt(at, kiosk);
         await sell(at, kiosk, 10);
-        await expect.poll(async () => ((await at.ask(kiosk, { op: 'status' })) as StatusResponse).connected).not.toContain(victim);
+        await expect.poll(async () => (await at.status(kiosk)).connected).not.toContain(victim);
       }
 
       const status = await at.client(victim, ['status']);

@@ -5,7 +5,6 @@ import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
-import type { StatusResponse } from '../../shared/commands/status';
 import type { JournalRecord } from '../log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
@@ -29,15 +28,11 @@ async function open(kiosks: readonly number[] = [1, 2, 3]): Promise<void> {
   await site.startAll(kiosks);
   await expect.poll(() => buy(1, 1, 'first'), POLL).toMatchObject({ ok: true });
   for (const kiosk of kiosks)
-    await expect.poll(() => status(kiosk), POLL).toMatchObject({ majority: true, applied: (await status(1)).applied });
+    await expect.poll(() => site.status(kiosk), POLL).toMatchObject({ majority: true, applied: (await site.status(1)).applied });
 }
 
 function buy(kiosk: number, n = 1, id?: string, timeoutMs = 5_000): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n }], timeoutMs, ...(id === undefined ? {} : { id }) });
-}
-
-async function status(kiosk: number): Promise<StatusResponse> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
 async function show(kiosk: number, request: Partial<Extract<Request, { op: 'show' }>> = {}): Promise<ShowResponse> {
@@ -55,8 +50,8 @@ async function journal(kiosk: number): Promise<readonly JournalRecord[]> {
 }
 
 async function leaderAndOthers(): Promise<[number, number, number]> {
-  await expect.poll(async () => (await status(1)).leader, POLL).not.toBeNull();
-  const leader = (await status(1)).leader!;
+  await expect.poll(async () => (await site.status(1)).leader, POLL).not.toBeNull();
+  const leader = (await site.status(1)).leader!;
   const [one = 0, two = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
   return [leader, one, two];
 }
@@ -195,7 +190,9 @@ describe('a kiosk that is far behind', () => {
       .poll(async () => (await readdir(path.join(site.data(one), 'snapshot'))).some((name) => name.startsWith('manifest')), POLL)
       .toBe(true);
     await site.start(away);
-    await expect.poll(async () => (await status(away)).applied, { timeout: 30_000, interval: 50 }).toBe((await status(one)).applied);
+    await expect
+      .poll(async () => (await site.status(away)).applied, { timeout: 30_000, interval: 50 })
+      .toBe((await site.status(one)).applied);
     expect(site.stderr(away)).toMatch(/was far behind and continues from the state of slot \d+/);
     await expect.poll(async () => (await show(away, { last: 1 })).firstSlot, { timeout: 30_000, interval: 50 }).toBe(1);
     const [here, there] = [await show(one, { from: 1, last: 300 }), await show(away, { from: 1, last: 300 })];
@@ -215,12 +212,12 @@ describe('lost data', () => {
   it('S14: a kiosk whose data were deleted does not vote until it is readmitted as a new incarnation', { timeout: 60_000 }, async () => {
     await open();
     const [leader, one, lost] = await leaderAndOthers();
-    const before = (await status(lost)).incarnation;
+    const before = (await site.status(lost)).incarnation;
     await site.end(lost);
     await rm(site.data(lost), { recursive: true });
     await site.start(lost);
-    await expect.poll(() => status(lost), POLL).toMatchObject({ role: 'learner', applied: (await status(leader)).applied });
-    expect((await status(lost)).incarnation).not.toBe(before);
+    await expect.poll(() => site.status(lost), POLL).toMatchObject({ role: 'learner', applied: (await site.status(leader)).applied });
+    expect((await site.status(lost)).incarnation).not.toBe(before);
     // Two kiosks run, and only one of them votes: nothing can be sold.
     await site.end(one);
     expect(await buy(leader, 1, 'stranded', 1_500)).toMatchObject({ ok: false });
@@ -231,7 +228,7 @@ describe('lost data', () => {
     });
     await site.start(one);
     await expect.poll(() => change(leader, 'readmit', lost), POLL).toMatchObject({ ok: true });
-    await expect.poll(async () => (await status(lost)).role, POLL).toBe('follower');
+    await expect.poll(async () => (await site.status(lost)).role, POLL).toBe('follower');
     await site.end(one);
     await expect.poll(() => buy(lost, 1, 'after'), POLL).toMatchObject({ ok: true });
   });
@@ -246,10 +243,10 @@ describe('lost data', () => {
     await writeFile(file, bytes);
     await site.start(lost);
     expect(site.stderr(lost)).toMatch(/is damaged at byte \d+.*put aside in .*does not vote until it is readmitted: change readmit/);
-    await expect.poll(async () => (await status(lost)).role, POLL).toBe('learner');
+    await expect.poll(async () => (await site.status(lost)).role, POLL).toBe('learner');
     expect(await readdir(path.join(site.data(lost), 'aside', '1'))).toContain('journal-000001.db');
     expect(await change(1, 'readmit', lost)).toMatchObject({ ok: true });
-    await expect.poll(async () => (await status(lost)).role, POLL).toBe('follower');
+    await expect.poll(async () => (await site.status(lost)).role, POLL).toBe('follower');
   });
 
   it('S13: the peers notice that a journal was replaced by an older copy', { timeout: 60_000 }, async () => {
@@ -260,9 +257,9 @@ describe('lost data', () => {
     const early = await readFile(file);
     await site.start(lost);
     // Until it has caught up it only learns entries, and votes for none.
-    await expect.poll(async () => (await status(lost)).role, POLL).toBe('follower');
-    const { incarnation } = await status(lost);
-    const before = (await status(leader)).applied;
+    await expect.poll(async () => (await site.status(lost)).role, POLL).toBe('follower');
+    const { incarnation } = await site.status(lost);
+    const before = (await site.status(leader)).applied;
     for (let sale = 0; sale < 10; sale += 1) expect(await buy(leader)).toMatchObject({ ok: true });
     // Now and then a kiosk saves the votes that it heard. It tells them to their sender at the next handshake.
     const isAhead = (record: JournalRecord) => record.t === 'peer' && record.kiosk === lost && record.slot > before;
@@ -274,14 +271,14 @@ describe('lost data', () => {
     await rm(path.join(site.data(lost), 'archive'), { recursive: true });
     await site.start(lost);
     await expect
-      .poll(() => status(lost), POLL)
+      .poll(() => site.status(lost), POLL)
       .toMatchObject({
         role: 'faulty',
         problem: expect.stringMatching(/the disk has lost data, so this kiosk must not vote; restart it/),
       });
     await site.end(lost);
     await site.start(lost);
-    await expect.poll(async () => (await status(lost)).role, POLL).toBe('learner');
+    await expect.poll(async () => (await site.status(lost)).role, POLL).toBe('learner');
     expect(await change(leader, 'readmit', lost)).toMatchObject({ ok: true });
   });
 
@@ -290,9 +287,9 @@ describe('lost data', () => {
   }, async () => {
     await open();
     await buy(1, 4, 'before');
-    await expect.poll(async () => (await status(3)).applied, POLL).toBe((await status(1)).applied);
+    await expect.poll(async () => (await site.status(3)).applied, POLL).toBe((await site.status(1)).applied);
     await Promise.all([site.end(1), site.end(2)]);
-    await expect.poll(() => status(3), POLL).toMatchObject({ majority: false });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ majority: false });
     expect(await change(3, 'remove', 1)).toMatchObject({
       ok: false,
       reason: 'no_majority',
@@ -314,8 +311,8 @@ describe('lost data', () => {
     await expect
       .poll(() => site.stderr(3), POLL)
       .toMatch(/refused a link: since a recovery kiosk [12] \(generation 1\) and kiosk 3 \(generation 2\) have two logs/);
-    expect((await status(3)).connected).toEqual([]);
-    expect((await status(3)).members).toEqual([3]);
+    expect((await site.status(3)).connected).toEqual([]);
+    expect((await site.status(3)).members).toEqual([3]);
     await site.end(2);
     await site.end(1);
     await site.start(2, { args: ['--rejoin'] });
@@ -354,14 +351,14 @@ describe('members and leaders', () => {
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true, members: [1, 2, 3, 4] });
     const [leader, one] = await leaderAndOthers();
     expect(await change(one, 'leader', one)).toMatchObject({ ok: true });
-    expect((await status(one)).leader).toBe(one);
+    expect((await site.status(one)).leader).toBe(one);
     expect(await change(leader, 'leader', 9)).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
     await site.end(leader);
     expect(await change(one, 'remove', leader)).toMatchObject({ ok: true });
     await site.start(leader);
-    await expect.poll(() => status(leader), POLL).toMatchObject({ role: 'removed' });
+    await expect.poll(() => site.status(leader), POLL).toMatchObject({ role: 'removed' });
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
-    await expect.poll(async () => members.includes((await status(one)).leader ?? 0), POLL).toBe(true);
+    await expect.poll(async () => members.includes((await site.status(one)).leader ?? 0), POLL).toBe(true);
     // A member that has not applied the removal yet may link with it for a moment.
     await expect
       .poll(() => buy(leader), POLL)

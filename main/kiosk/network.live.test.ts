@@ -8,7 +8,6 @@ import { DiskSite } from '../../e2e/harness/diskSite';
 import { Hosts } from '../../e2e/harness/hosts';
 import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
 import { Site } from '../../e2e/harness/site';
-import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
@@ -45,7 +44,7 @@ function sells(kiosk: number, id: string, ticket: number): Promise<void> {
 }
 
 async function notSelling(kiosk: number): Promise<string | null> {
-  return ((await site.ask(kiosk, { op: 'status' })) as StatusResponse).notSelling;
+  return (await site.status(kiosk)).notSelling;
 }
 
 const place = (host: (kiosk: number) => string) =>
@@ -100,7 +99,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   // The router assigns new addresses while the kiosks run, and no file says so.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
   await machines.renumber('10.77.2');
-  await expect.poll(async () => ((await site.ask(1, { op: 'status' })) as StatusResponse).majority, POLL).toBe(false);
+  await expect.poll(async () => (await site.status(1)).majority, POLL).toBe(false);
   await sells(3, 'found', 5);
 });
 
@@ -151,7 +150,7 @@ it('a machine with the files of another kiosk does not take its links', { timeou
     for (const kiosk of THREE) await sellsAt(at, kiosk);
     const data = `${at.data(2)}-wrong`;
     const wrong = at.launch(2, { args: ['--data', data] });
-    const before = (await at.ask(2, { op: 'status' })) as StatusResponse;
+    const before = await at.status(2);
     expect(await wrong.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
     const connection = await Connection.open(await findEndpoint(data));
     await expect
@@ -160,7 +159,7 @@ it('a machine with the files of another kiosk does not take its links', { timeou
     connection.close();
     await sell(at, 2, 10);
     const { ballot, connected } = before;
-    expect(await at.ask(2, { op: 'status' })).toMatchObject({ ballot, connected });
+    expect(await at.status(2)).toMatchObject({ ballot, connected });
   } finally {
     await at.remove();
   }

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { StatusResponse } from '../../shared/commands/status';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
 
@@ -16,7 +15,6 @@ let sold: BuyResponse;
 let reserve: string;
 let codes: string[];
 
-const status = async (kiosk: number) => (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 const start = (...kiosks: number[]) => site.startAll(kiosks);
 const buy = (kiosk: number, n: number, id: string) => site.ask(kiosk, { op: 'buy', items: [{ n }], id });
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
@@ -29,18 +27,18 @@ async function typed(kiosk: number, line: string): Promise<string> {
 async function othersGoOn(): Promise<void> {
   await site.end(3);
   await start(1, 2);
-  await expect.poll(async () => (await status(1)).notSelling, POLL).toBeNull();
+  await expect.poll(async () => (await site.status(1)).notSelling, POLL).toBeNull();
 }
 
 beforeEach(async () => {
   site = await Site.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
   await start(1, 2, 3);
-  await expect.poll(async () => (await status(3)).reserves?.length, POLL).toBe(3);
+  await expect.poll(async () => (await site.status(3)).reserves?.length, POLL).toBe(3);
   await site.converge([1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
   sold = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
-  reserve = (await status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
+  reserve = (await site.status(3)).reserves!.find(({ kiosk }) => kiosk === 3)!.id;
   const secret = await saleSecret(site, 3, 'first');
   codes = [];
   for (const number of sold.tickets) codes.push(await encodeTicket(site, { event: 'match', number, sale: sold.sale, secret }));
@@ -68,10 +66,10 @@ describe('a reserve', { timeout: 180_000 }, () => {
     expect(await typed(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
 
     await start(3);
-    await expect.poll(async () => (await status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales, POLL).toBe(1);
     expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used' });
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
-    expect(await typed(1, `write-off ${(await status(1)).reserves![0]!.id} match=0`)).toContain('is running');
+    expect(await typed(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
     await site.end(2, 'SIGTERM');
     expect((await site.program('audit', [site.data(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
   });
@@ -86,7 +84,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
     expect(await buy(3, 1, 'again')).toMatchObject({ reason: 'no_majority' });
 
     await start(1, 2);
-    await expect.poll(async () => (await status(1)).warnings.join(), POLL).toContain(`write-off ${reserve}`);
+    await expect.poll(async () => (await site.status(1)).warnings.join(), POLL).toContain(`write-off ${reserve}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
     expect(await typed(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
@@ -94,7 +92,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
     expect(await typed(1, line)).toContain('no new sales');
     expect(await typed(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(/7 of match .* back, 1 of match .* out of sale/);
     expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
-    expect((await status(1)).warnings).toEqual([]);
+    expect((await site.status(1)).warnings).toEqual([]);
   });
 
   it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
@@ -102,10 +100,10 @@ describe('a reserve', { timeout: 180_000 }, () => {
     const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));
     await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
-    await expect.poll(async () => (await status(3)).reserve?.reported?.sales, POLL).toBe(1);
-    expect((await status(3)).warnings.join()).toContain(`write-off ${reserve}`);
+    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserve}`);
     expect(await typed(3, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await expect.poll(() => status(3), POLL).toMatchObject({ warnings: [], reserve: { left: [{ n: 10 }] } });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
@@ -128,7 +126,7 @@ describe('a reserve', { timeout: 180_000 }, () => {
   it('admits nobody after `site stolen`, and stays out of sale', async () => {
     await othersGoOn();
     expect(await admit(codes[0]!)).toMatchObject({ ok: true });
-    const { id, items } = (await status(1)).reserves![0]!;
+    const { id, items } = (await site.status(1)).reserves![0]!;
     const forged = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
     await site.program('site', ['stolen', site.siteFolder, '3']);
     await expect.poll(() => typed(1, 'status'), POLL).toContain(', stolen');
@@ -144,15 +142,15 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
   /** Kills all kiosks as soon as kiosk 3 gives this reason, and starts only kiosk 3 again. */
   async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
     await startThird();
-    await expect.poll(async () => (await status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
+    await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
     await site.endAll([3, 1, 2]);
     await startThird();
     expect(await buy(3, 1, 'twice')).toMatchObject({ ok: false });
-    await expect.poll(async () => (await status(3)).notSelling, POLL).toMatch(reason);
+    await expect.poll(async () => (await site.status(3)).notSelling, POLL).toMatch(reason);
   }
 
   async function expectToSellOfflineAgain(): Promise<void> {
-    await expect.poll(async () => (await status(3)).reserve, POLL).toMatchObject({ unreported: [], left: [{ n: 10 }] });
+    await expect.poll(async () => (await site.status(3)).reserve, POLL).toMatchObject({ unreported: [], left: [{ n: 10 }] });
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
     await Promise.all([site.end(1), site.end(2)]);
     await site.end(3, 'SIGTERM');
@@ -165,7 +163,7 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
     await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
     expect(await typed(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
-    expect(await status(3)).toMatchObject({ role: 'removed' });
+    expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });
 
     await start(1, 2);

@@ -3,7 +3,6 @@ import { DiskSite } from '../../e2e/harness/diskSite';
 import { byRole, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
-import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
@@ -36,10 +35,6 @@ async function openSite(context: TestContext) {
   return { network, site };
 }
 
-async function statusOf(site: DiskSite, kiosk: number): Promise<StatusResponse> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
-}
-
 it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', { timeout: 180_000 }, async (context) => {
   const tryOut = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
     const { network, site } = await openSite(context);
@@ -54,7 +49,7 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
     const [leader, ...others] = await byRole(site, THREE, 'leader');
     await site.end(leader);
     await Promise.all(others.map(sellAt));
-    const { ballot } = await statusOf(site, others[0]!);
+    const { ballot } = await site.status(others[0]!);
     expect(Number(ballot.split('.')[0]), name).toBeLessThanOrEqual(ROUNDS_MAX);
   };
   await Promise.all(NETWORKS.map(tryOut));
@@ -68,14 +63,14 @@ it('a kiosk that was off catches up over a slow link and says so, while the othe
   await sellsAt(site, 3);
   await site.end(3);
   await sellUpTo(site, 1, 2_500, 2);
-  const { applied } = await statusOf(site, 1);
+  const { applied } = await site.status(1);
   network.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
   const first = network.received(3);
   await site.start(3);
   const responses: Response[] = [];
   const sellAndLook = async () => {
     responses.push(await site.buy(3));
-    return (await statusOf(site, 3)).applied;
+    return (await site.status(3)).applied;
   };
   await expect.poll(sellAndLook, POLL).toBeGreaterThanOrEqual(applied);
   const isBehind = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };

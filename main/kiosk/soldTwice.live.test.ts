@@ -7,7 +7,6 @@ import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales'
 import { type LaunchOptions, Site } from '../../e2e/harness/site';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { StatusResponse } from '../../shared/commands/status';
 import { HASH_INTERVAL } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { skipBecause } from '../../shared/testing/skip';
@@ -76,7 +75,7 @@ async function lead(kiosk: number): Promise<void> {
   await expect
     .poll(async () => {
       await site.ask(2, { op: 'change', change: 'leader', kiosk });
-      return ((await site.ask(kiosk, { op: 'status' })) as StatusResponse).leader;
+      return (await site.status(kiosk)).leader;
     }, POLL)
     .toBe(kiosk);
 }
@@ -120,7 +119,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
   it('by a kiosk that was only cut off when it was recovered: it stops, and the majority continues', async (context) => {
     const hosts = await startedApart(context);
     await hosts.unplug(3);
-    await expect.poll(() => site.ask(3, { op: 'status' }), POLL).toMatchObject({ majority: false });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ majority: false });
     await sellsAt(site, 1);
     await sell(site, 1, 3);
     // The operator knows of no other tickets.
@@ -131,7 +130,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
 
     await hosts.plugIn(3);
     await expect
-      .poll(() => site.ask(3, { op: 'status' }), POLL)
+      .poll(() => site.status(3), POLL)
       .toMatchObject({
         role: 'faulty',
         problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
@@ -150,7 +149,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
     await lead(3);
     await hosts.unplug(3);
     expect(await site.buy(3, 'open', 1_000)).toMatchObject({ ok: false, reason: 'timeout' });
-    await expect.poll(() => site.ask(3, { op: 'status' }), POLL).toMatchObject({ majority: false });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ majority: false });
     await sellsAt(site, 1);
     expect(await site.client(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
     expect(await site.buy(3, 'open')).toMatchObject({ ok: true });
@@ -159,7 +158,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
     await hosts.plugIn(3);
     await site.startAll(THREE);
     await expect
-      .poll(() => site.ask(3, { op: 'status' }), POLL)
+      .poll(() => site.status(3), POLL)
       .toMatchObject({ role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
     for (const kiosk of [1, 2]) await sellsAt(site, kiosk);
     numbers();
@@ -176,9 +175,7 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
     await sellsAt(site, 1);
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
-      await expect
-        .poll(() => site.ask(kiosk, { op: 'status' }), POLL)
-        .toMatchObject({ problem: expect.stringMatching(/after a recovery without kiosk/) });
+      await expect.poll(() => site.status(kiosk), POLL).toMatchObject({ problem: expect.stringMatching(/after a recovery without kiosk/) });
     await sell(site, 1, 2);
     numbers();
   });

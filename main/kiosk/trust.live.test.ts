@@ -4,7 +4,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import type { Response } from '../../shared/api/responses';
 import type { ShowResponse } from '../../shared/commands/show';
-import type { StatusResponse } from '../../shared/commands/status';
 
 /** Who can link with a running site, and what other users of the machine can read. */
 
@@ -21,10 +20,6 @@ function buy(kiosk: number, id: string, timeoutMs = 5_000): Promise<Response> {
   return site.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
 }
 
-async function status(kiosk: number): Promise<StatusResponse> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
-}
-
 async function open(): Promise<void> {
   await site.startAll([1, 2, 3]);
   for (const kiosk of [1, 2, 3]) await expect.poll(() => buy(kiosk, `open-${kiosk}`), POLL).toMatchObject({ ok: true });
@@ -39,9 +34,9 @@ describe('a stolen kiosk', () => {
     await open();
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
     // It is told so on its link, which is then closed.
-    await expect.poll(() => status(1), POLL).toMatchObject({ connected: [2] });
-    await expect.poll(() => status(3), POLL).toMatchObject({ role: 'removed', connected: [], majority: false });
-    const known = (await status(3)).applied;
+    await expect.poll(() => site.status(1), POLL).toMatchObject({ connected: [2] });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ role: 'removed', connected: [], majority: false });
+    const known = (await site.status(3)).applied;
     expect(await buy(3, 'stolen')).toMatchObject({ ok: false, reason: 'no_majority' });
     expect(await buy(2, 'after')).toMatchObject({ ok: true });
 
@@ -52,7 +47,7 @@ describe('a stolen kiosk', () => {
     await expect
       .poll(() => site.stderr(1) + site.stderr(2), POLL)
       .toMatch(/kiosk 3 was removed from the site at slot \d+; add it again with add_kiosk 3/);
-    await expect.poll(() => status(3), POLL).toMatchObject({ role: 'removed', connected: [], applied: 0 });
+    await expect.poll(() => site.status(3), POLL).toMatchObject({ role: 'removed', connected: [], applied: 0 });
     expect(known).toBeGreaterThan(0);
     expect(await buy(3, 'wiped', 1_000)).toMatchObject({ ok: false, reason: 'no_majority' });
 
@@ -72,7 +67,7 @@ describe('a stolen kiosk', () => {
     expect(await tool('renew', site.siteFolder, '--kiosk', '3')).toMatchObject({ status: 0 });
     expect(await tool('stolen', site.siteFolder, '3')).toMatchObject({ status: 0 });
     // The stolen kiosk may have been the leader.
-    await expect.poll(async () => (await status(1)).leader, POLL).toBeOneOf([1, 2]);
+    await expect.poll(async () => (await site.status(1)).leader, POLL).toBeOneOf([1, 2]);
     expect(await change(1, 'remove', 3)).toMatchObject({ ok: true, members: [1, 2] });
 
     await site.end(3);
@@ -84,9 +79,9 @@ describe('a stolen kiosk', () => {
     await thief();
     expect(await buy(3, 'thief')).toMatchObject({ ok: false, reason: 'no_majority' });
     for (const kiosk of [1, 2]) expect(await buy(kiosk, `after-${kiosk}`)).toMatchObject({ ok: true });
-    const own = await status(3);
+    const own = await site.status(3);
     expect(own).toMatchObject({ connected: [], majority: false });
-    expect(own.applied).toBeLessThan((await status(1)).applied);
+    expect(own.applied).toBeLessThan((await site.status(1)).applied);
   });
 });
 

@@ -8,7 +8,6 @@ import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
-import type { StatusResponse } from '../../shared/commands/status';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { APP_VERSION } from '../../shared/version';
 import { audit } from '../operator/audit';
@@ -45,10 +44,6 @@ async function nextRelease(folder: string): Promise<string> {
     ['shared/commands/payment.ts', "  op: 'payment',", `  op: 'payment', since: ({ note }) => note === undefined ? 1 : ${NEXT.commands},`],
   ]);
   return folder;
-}
-
-async function status(kiosk: number): Promise<StatusResponse> {
-  return (await site.ask(kiosk, { op: 'status' })) as StatusResponse;
 }
 
 /** A clerk who sells tickets at any running kiosk, and repeats unanswered requests with the same id. */
@@ -125,7 +120,7 @@ describe('the kept release', () => {
     expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
     await start(PROGRAMS, [3]);
     await expect.poll(() => site.ask(1, keep), POLL).toMatchObject({ ok: true });
-    await expect.poll(async () => (await status(1)).reserves?.length, POLL).toBe(3);
+    await expect.poll(async () => (await site.status(1)).reserves?.length, POLL).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
@@ -140,7 +135,7 @@ describe('the kept release', () => {
 
     const lead = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
-      return expect.poll(async () => (await status(1)).leader, POLL).toBe(kiosk);
+      return expect.poll(async () => (await site.status(1)).leader, POLL).toBe(kiosk);
     };
     for (const kiosk of KIOSKS) {
       const running = clerk.sold;
@@ -154,9 +149,9 @@ describe('the kept release', () => {
         await expect.poll(() => site.stderr(5), POLL).toContain('continues from the state of slot');
       }
       await start(next, [kiosk]);
-      await expect.poll(() => status(kiosk), POLL).toMatchObject({ version: NEXT.app, majority: true });
-      const { committed } = await status(KIOSKS.find((other) => other !== kiosk)!);
-      await expect.poll(async () => (await status(kiosk)).applied, POLL).toBeGreaterThanOrEqual(committed);
+      await expect.poll(() => site.status(kiosk), POLL).toMatchObject({ version: NEXT.app, majority: true });
+      const { committed } = await site.status(KIOSKS.find((other) => other !== kiosk)!);
+      await expect.poll(async () => (await site.status(kiosk)).applied, POLL).toBeGreaterThanOrEqual(committed);
       if (kiosk !== 1) continue;
       // Now kiosk 1 has the next program, and the others have the old one.
       await lead(1);
@@ -181,13 +176,13 @@ describe('the kept release', () => {
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The old program says what to do, and disturbs nobody.
-    await expect.poll(() => status(5), POLL).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
+    await expect.poll(() => site.status(5), POLL).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.
     await start(old, [3]).then(
-      () => expect.poll(async () => (await status(3)).problem, POLL).toMatch(UPDATE),
+      () => expect.poll(async () => (await site.status(3)).problem, POLL).toMatch(UPDATE),
       ({ message }: Error) => expect(message).toMatch(UPDATE),
     );
     expect(await readdir(site.data(3))).not.toContain('aside');
