@@ -20,9 +20,6 @@ export const NAME_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 export const REQUEST_ID = /^[A-Za-z0-9._:-]{1,64}$/;
 
-/** Number of slots that may be in flight. A configuration chosen in slot i governs from slot i + ALPHA. */
-export const ALPHA = 16;
-
 /** Most bytes of JSON in one message between kiosks. Longer data are sent in pages. */
 export const PAGE_BYTES = 256 * 1024;
 
@@ -33,9 +30,6 @@ export const PROTOCOL_VERSION = 1;
 export const COMMANDS_VERSION = 2;
 /** The version of commands that brought reserves. */
 export const RESERVES_VERSION = 2;
-
-/** Kiosks compare their state hashes at multiples of this slot number. */
-export const HASH_INTERVAL = 64;
 
 /** Warnings about a certificate begin this long before it expires. */
 export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;

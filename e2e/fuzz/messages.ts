@@ -54,13 +54,13 @@ export const SAMPLES: readonly Message[] = [
   { t: 'log-page', generation: 1, recovery: '', entries: [{ slot: 5, ballot: BALLOT, value: NO_OP }], chosen: 5 },
   { t: 'snapshot-request', slot: 0, part: 0, at: 0, bytes: 1_000 },
   { t: 'snapshot-page', slot: 4, hash: 'a'.repeat(64), part: 0, parts: 1, kind: 'head', size: 4, at: 0, bytes: new Uint8Array(4) },
-  { t: 'history-request', to: 4, bytes: 1_000 },
-  { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
   { t: 'forward', commands: [{ ...COMMAND, items: [...COMMAND.items] }], hops: 0 },
   { t: 'read', id: 'r', hops: 0 },
   { t: 'read-index', id: 'r', index: 4 },
   { t: 'sign', founding: { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [MEMBER], events: [EVENT] } },
   { t: 'hand-over', ballot: BALLOT, chosen: 4 },
+  { t: 'history-request', to: 4, bytes: 1_000 },
+  { t: 'history-page', to: 4, before: 'a'.repeat(64), entries: [] },
   { t: 'printer', label: 'Office', state: 'ready' },
 ];
 

@@ -1,6 +1,6 @@
+import { ALPHA } from '../../main/paxos';
 import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
-import { ALPHA } from '../../shared/constants';
 import type { Findings } from './findings';
 
 /** Each configuration in the log must be the previous one plus its change, and must come after the previous one was in force. */

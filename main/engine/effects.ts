@@ -3,15 +3,22 @@ import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord } from '../../shared/domain/reserves';
+import type { EventSpec, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
-import type { Input, ReplicaConfig } from '../paxos';
+import type { Shop } from '../log/values';
+import type { Identity, Input, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 
-export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancels' | 'logVersion' | 'deadline' | 'recallsFirst'> {
+export interface EngineConfig
+  extends Pick<ReplicaConfig, 'self' | 'founders' | 'firstRound' | 'random' | 'foundingVersion'>,
+    Pick<Required<ReplicaConfig>, 'uid' | 'mayFound' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
+  /** From the site file. These count only until the site is bootstrapped. */
+  readonly events: readonly EventSpec[];
+  readonly locality: Locality;
   /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
   readonly snapshotSlots: number;
   readonly snapshotCommands: number;
@@ -28,7 +35,8 @@ export interface EngineConfig extends Omit<ReplicaConfig, 'isAnswered' | 'cancel
 
 /** Inputs of the engine. */
 export type Event =
-  | Exclude<Input, { readonly type: 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-chosen' }>
+  | Exclude<Input<Shop>, { readonly type: 'message' | 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' }>
+  | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   /** The last append is durable. */
   | { readonly type: 'appended' }
   /** The last records of the ledger are durable, and so is their count outside the data folder. */

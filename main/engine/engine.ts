@@ -3,17 +3,17 @@ import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
-import { HASH_INTERVAL } from '../../shared/constants';
 import { appError, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { PersistedState } from '../log/journal';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
-import { commandsIn, type Value } from '../log/values';
-import { type Committed, type Envelope, type Identity, type Input, type Lsn, type Millis, Replica, type ReplicaView } from '../paxos';
-import { cancelledBy, type Tickets } from '../tickets';
+import { commandsIn, type Shop, type Value } from '../log/values';
+import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
+import type { Tickets } from '../tickets';
 import { isAutomatic } from './borrower';
+import { bootstrapWith, COMMAND_TRAITS, describeReplica, type EngineView } from './consensus';
 import type { Effect, EngineConfig, Event } from './effects';
 import { Escrow } from './escrow';
 import { ENGINE_RULES, type EngineRules } from './rules';
@@ -33,9 +33,9 @@ interface Group {
  */
 export class Engine {
   readonly escrow: Escrow;
-  private readonly replica: Replica;
+  private readonly replica: Replica<Shop>;
   /** Inputs that the escrow has for the replica. */
-  private readonly inputs: Input[] = [];
+  private readonly inputs: Input<Shop>[] = [];
   private application: Tickets;
   private effects: Effect[] = [];
   private stopped = false;
@@ -44,7 +44,7 @@ export class Engine {
   private appending: Group | null = null;
   private waiting: Group[] = [];
   /** Messages that wait for the disk. */
-  private held: Envelope[] = [];
+  private held: Envelope<Shop>[] = [];
   private durable: Lsn = 0;
   /** The snapshot being saved. `installs`: it comes from another kiosk and will replace the application. */
   private saving: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
@@ -61,15 +61,14 @@ export class Engine {
     this.application = config.application(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
-    this.replica = new Replica(
+    this.replica = new Replica<Shop>(
       {
         ...config,
-        // `keep` enters the log by a command, once every kiosk understands it.
-        events: config.events.map(({ keep: _, ...event }) => event),
-        recallsFirst: ({ change, without = [] }) =>
-          this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)),
+        ...COMMAND_TRAITS,
+        completeBootstrap: bootstrapWith(config.events, config.locality),
+        vetoRemoval: ({ change, without = [] }) =>
+          this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
         isAnswered: (command) => isAutomatic(command) || this.application.answer(command) !== null,
-        cancels: cancelledBy,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
       },
@@ -156,8 +155,8 @@ export class Engine {
     return this.replica.responseMs(kiosk);
   }
 
-  view(now: Millis): ReplicaView {
-    const view = this.replica.view(now);
+  view(now: Millis): EngineView {
+    const view = describeReplica(this.replica.view(now));
     return { ...view, pending: this.escrow.pending(view.pending) };
   }
 
@@ -171,7 +170,7 @@ export class Engine {
     return this.replica.fencedFrom(identity);
   }
 
-  private toInputs(event: Event): readonly Input[] {
+  private toInputs(event: Event): readonly Input<Shop>[] {
     if (this.escrow.intercepts(event)) return [];
     switch (event.type) {
       case 'recorded':
@@ -180,6 +179,11 @@ export class Engine {
         return [this.appended()];
       case 'saved':
         return this.saved();
+      case 'message': {
+        const { type, from, message } = event;
+        const isForPaxos = message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer';
+        return isForPaxos ? [{ type, from, message }] : [];
+      }
       default:
         return [event];
     }
@@ -196,7 +200,7 @@ export class Engine {
     this.tickEscrow();
   }
 
-  private appended(): Input {
+  private appended(): Input<Shop> {
     const { appending } = this;
     invariant(appending !== null, 'an append ended that was never started');
     this.appending = null;
@@ -207,7 +211,7 @@ export class Engine {
     return { type: 'durable', lsn: this.durable };
   }
 
-  private saved(): readonly Input[] {
+  private saved(): readonly Input<Shop>[] {
     const { saving } = this;
     invariant(saving !== null, 'a snapshot was saved that was never started');
     this.saving = null;
@@ -216,7 +220,7 @@ export class Engine {
     return [...(installs ? [this.install(snapshot)] : []), { type: 'snapshot', snapshot }];
   }
 
-  private install(snapshot: Snapshot): Input {
+  private install(snapshot: Snapshot): Input<Shop> {
     this.application = this.config.application(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
@@ -231,8 +235,7 @@ export class Engine {
   private drain(checkpoint: boolean): void {
     for (let isCheckpoint = checkpoint; ; isCheckpoint = false) {
       const ready = this.replica.take();
-      if (ready.contradicted !== null) this.stop({ kind: 'contradicted', why: ready.contradicted });
-      else if (ready.amnesia !== null) this.stop({ kind: 'forgot', why: ready.amnesia });
+      this.stopOnFault(ready);
       if (this.stopped) return;
       for (const id of ready.inFlight) {
         this.effects.push({ type: 'departed', id });
@@ -247,7 +250,7 @@ export class Engine {
       this.answerReads();
       this.toInstall = ready.install ?? this.toInstall;
       if (ready.committed.length === 0) break;
-      this.replica.step(this.now, { type: 'applied', slot: this.application.applied, hash: null });
+      this.replica.step(this.now, { type: 'applied', slot: this.application.applied });
     }
     this.save();
   }
@@ -259,12 +262,24 @@ export class Engine {
     if (version > this.config.supports) this.stop({ kind: 'too_old', version });
   }
 
+  private stopOnFault({ divergence, amnesia }: Ready<Shop>): void {
+    if (divergence !== null) {
+      const { slot, hash } = divergence;
+      const why = `kiosk ${this.config.self.kiosk} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
+      this.stop({ kind: 'contradicted', why });
+    } else if (amnesia !== null) {
+      const { peer, observed, stored } = amnesia;
+      const why = localized('disk_forgot', peer, observed.ballot.round, observed.slot, stored.ballot.round, stored.slot);
+      this.stop({ kind: 'forgot', why });
+    }
+  }
+
   private stop(why: Extract<Effect, { type: 'stop' }>['why']): void {
     this.stopped = true;
     this.effects.push({ type: 'stop', why });
   }
 
-  private write(writes: ReturnType<Replica['take']>['writes'], checkpoint: boolean): void {
+  private write(writes: Ready<Shop>['writes'], checkpoint: boolean): void {
     if (writes.length === 0 && !checkpoint) return;
     let group = this.waiting.at(-1);
     if (checkpoint || group === undefined || group.checkpoint) {
@@ -285,13 +300,13 @@ export class Engine {
     this.effects.push({ type: 'append', records: group.records, checkpoint: group.checkpoint });
   }
 
-  private send(envelope: Envelope): void {
+  private send(envelope: Envelope<Shop>): void {
     if (!this.rules.mayLeave(envelope.after, this.durable)) this.held.push(envelope);
     else this.effects.push({ type: 'send', to: envelope.to, message: envelope.message });
   }
 
   /** Returns false if the entry needs a newer version of the app; nothing more is applied then. */
-  private apply({ slot, ballot, value }: Committed): boolean {
+  private apply({ slot, ballot, value }: Entry<Shop>): boolean {
     const version = 'version' in value ? (value.version ?? 0) : 0;
     if (version > this.config.supports) {
       this.stop({ kind: 'too_old', version });

@@ -11,7 +11,7 @@ it.each([
 ])('saves that a $op is chosen, so that a restart without a network applies it', (contents) => {
   const rig = new Rig();
   rig.apply(command('x', contents));
-  expect(rig.inputs).toEqual([{ type: 'save-chosen' }]);
+  expect(rig.inputs).toEqual([{ type: 'save-commit-index' }]);
 });
 
 it('notices a reserve without a ledger', () => {

@@ -96,7 +96,7 @@ export class Escrow {
     if (result.ok || result.reason !== 'lent') this.seller.onAnswered(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.deps.tell({ type: 'save-chosen' });
+    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.deps.tell({ type: 'save-commit-index' });
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 

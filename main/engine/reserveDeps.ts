@@ -1,3 +1,4 @@
+import type { Shop } from '../log/values';
 import type { Input, Millis, Replica } from '../paxos';
 import type { Tickets } from '../tickets';
 import type { Effect, EngineConfig } from './effects';
@@ -7,10 +8,10 @@ import type { EngineRules } from './rules';
 export interface ReserveDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
-  readonly replica: Pick<Replica, 'selling' | 'electing' | 'siteTime' | 'view' | 'isSending'>;
+  readonly replica: Pick<Replica<Shop>, 'selling' | 'electing' | 'siteTime' | 'view' | 'isSending'>;
   readonly tickets: () => Tickets;
   readonly now: () => Millis;
   /** The replica gets this input before the current step ends. */
-  readonly tell: (input: Extract<Input, { type: 'propose' | 'withdraw' | 'save-chosen' }>) => void;
+  readonly tell: (input: Extract<Input<Shop>, { type: 'propose' | 'withdraw' | 'save-commit-index' }>) => void;
   readonly emit: (effect: Effect) => void;
 }

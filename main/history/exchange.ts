@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import { PAGE_BYTES } from '../../shared/constants';
 import type { Message } from '../log/messages';
 import { Pace } from '../paxos';
 import type { History } from './history';
@@ -23,7 +24,7 @@ export interface HistoryExchangeDeps {
  */
 export class HistoryExchange {
   private asked: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
-  private readonly pace = new Pace();
+  private readonly pace = new Pace(PAGE_BYTES);
   private isSending = false;
   private toldSlot = 0;
 

@@ -3,8 +3,8 @@ import type { CommandResult, LogEntryView, LoggedCommand } from '../../shared/ap
 import { formatBallot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
-import { ALPHA } from '../../shared/constants';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { ALPHA } from '../paxos';
 
 /** A log entry for `show` and the window. It has no PINs. */
 export function logEntryView(entry: AppliedEntry): LogEntryView {

@@ -2,11 +2,12 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { SAMPLES } from '../../e2e/fuzz/messages';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { BuyCommand } from '../../shared/commands/buy';
-import { ALPHA, COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
+import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { type Effect, Engine, type Event, type Stop, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
+import { ALPHA } from '../paxos';
 import { Tickets } from '../tickets';
 import { Driver, type DriverDeps } from './driver';
 

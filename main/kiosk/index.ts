@@ -8,11 +8,11 @@ import { appError, describeError, type LocalizedMessage, localized, toEnglish } 
 import { TimeoutError, withTimeout } from '../../shared/timeout';
 import { APP_VERSION } from '../../shared/version';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
+import type { EngineView } from '../engine';
 import { Engine, type Event, type Stop } from '../engine';
 import { HistoryExchange } from '../history/exchange';
 import { History } from '../history/history';
 import { Links } from '../mesh/links';
-import type { ReplicaView } from '../paxos';
 import type { Reports } from '../reports/reports';
 import type { Actions } from '../requests/actions';
 import { writeCode } from '../requests/codes';
@@ -224,7 +224,7 @@ class Kiosk implements RunningKiosk {
         history,
         fences: this.fences,
         isRunning: () => this.failure === null && this.leaving === null,
-        holdBack: (on) => input({ type: 'hold-back', on }),
+        holdBack: (on) => input({ type: 'suspend', on }),
         log,
       },
       persisted.records,
@@ -307,7 +307,7 @@ class Kiosk implements RunningKiosk {
   }
 
   touched(): void {
-    if (this.driver.quiet) this.driver.input({ type: 'touched' });
+    if (this.driver.quiet) this.driver.input({ type: 'activity' });
   }
 
   slept(): void {
@@ -477,7 +477,7 @@ class Kiosk implements RunningKiosk {
     this.resolveStopped(FATAL_STATUS);
   }
 
-  private get replica(): ReplicaView {
+  private get replica(): EngineView {
     return this.engine.view(performance.now());
   }
 

@@ -7,11 +7,11 @@ import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales'
 import { type LaunchOptions, Site } from '../../e2e/harness/site';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { HASH_INTERVAL } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { skipBecause } from '../../shared/testing/skip';
 import type { JournalRecord } from '../log/journal';
 import type { Founding, Value } from '../log/values';
+import { HASH_INTERVAL } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
 import { FATAL_STATUS } from './failStop';

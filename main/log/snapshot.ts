@@ -1,75 +1,17 @@
 import { z } from 'zod';
-import { kioskIdSchema, type Slot } from '../../shared/ballot';
+import { kioskIdSchema } from '../../shared/ballot';
 import { holdSchema } from '../../shared/commands/fields';
-import { ALPHA } from '../../shared/constants';
 import { clerkNameSchema, permissionsSchema, pinHashSchema } from '../../shared/domain/clerks';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, localitySchema, nameIdSchema } from '../../shared/domain/site';
-import { type Member, memberSchema, type Value } from './values';
+import type * as paxos from '../paxos';
+import { memberSchema, type Shop } from './values';
 
-/** Most bytes of a part. */
-export const SNAPSHOT_PART_BYTES = 128 * 1024;
+export { governsFrom, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
 
-/** A part holds a piece of the head, which is JSON, or rows of a table. */
-export const SNAPSHOT_PART_KINDS = ['head', 'sales', 'undone', 'admissions', 'shifts', 'lasting', 'refusals'] as const;
-export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
-
-export interface SnapshotPart {
-  readonly kind: SnapshotPartKind;
-  /** Never changed, because snapshots share their unchanged parts. */
-  readonly bytes: Uint8Array;
-}
-
-/** The application's state after a slot. It is saved on disk, and sent to kiosks that are far behind. */
-export interface Snapshot {
-  readonly slot: Slot;
-  /** State hash at the slot. */
-  readonly hash: string;
-  readonly parts: readonly SnapshotPart[];
-}
-
-/** An entry of the log that sets the members. A replica needs these also below a snapshot. */
-export interface MembershipEntry {
-  readonly slot: Slot;
-  readonly kind: 'founding' | 'configuration' | 'recovery';
-  readonly members: readonly Member[];
-  /** 1 after the founding. Each recovery begins the next one. */
-  readonly generation: number;
-  /** The time of a recovery, in ms since 1970. */
-  readonly at?: number | undefined;
-}
-
-/** The first slot that the members of this entry decide. */
-export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
-  return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
-}
-
-/**
- * The membership that an entry sets, or null. A configuration changes nothing while an earlier one is pending: two leaders may each
- * have proposed one, and the next leader has to propose both.
- * @param before the previous membership
- */
-export function toMembershipEntry(
-  slot: Slot,
-  value: Value,
-  before: { readonly generation: number; readonly from: Slot } | null,
-): MembershipEntry | null {
-  switch (value.kind) {
-    case 'founding':
-      return { slot, kind: 'founding', members: value.members, generation: 1 };
-    case 'configuration':
-      return before === null || slot < before.from
-        ? null
-        : { slot, kind: 'configuration', members: value.members, generation: before.generation };
-    case 'recovery':
-      return { slot, kind: 'recovery', members: value.members, generation: value.generation, at: value.at };
-    case 'batch':
-    case 'version':
-    case 'no-op':
-      return null;
-  }
-}
+export type Snapshot = paxos.Snapshot<Shop>;
+export type SnapshotPart = paxos.SnapshotPart<Shop>;
 
 const rowSchema = z.int().min(0);
 const sumsSchema = z.strictObject({ sales: z.int(), tickets: z.int(), cents: z.int() });

@@ -1,9 +1,12 @@
+/** What this product puts into the replicated log. The files of this folder fill in the generic formats of main/paxos. */
 import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { change } from '../../shared/commands/change';
+import { requestIdSchema } from '../../shared/commands/fields';
 import { heldBackSchema } from '../../shared/commands/recover';
 import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
+import * as paxos from '../paxos';
 
 /** A kiosk that votes. Its identity is kiosk and incarnation. */
 export const memberSchema = z.strictObject({
@@ -14,36 +17,20 @@ export const memberSchema = z.strictObject({
   port: portSchema,
   priority: z.int().min(0).max(255),
 });
-export type Member = z.infer<typeof memberSchema>;
+export type Member = paxos.Member;
 
 export const foundingSchema = z.strictObject({
   kind: z.literal('founding'),
   /** The uid of the site file. It tells the logs of two sites apart. */
   uid: z.string().max(64),
   locality: localitySchema,
-  members: z.array(memberSchema).min(1).max(9),
+  members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
   /** The version of commands that all founders support; by default the first. */
   version: z.int().min(2).optional(),
 });
 /** Slot 1: the founders, the events, and the site's currency, time zone and place. All founders have signed it. */
 export type Founding = z.infer<typeof foundingSchema>;
-
-const batchSchema = z.strictObject({
-  kind: z.literal('batch'),
-  /** The site's time when the leader proposed it, in ms since 1970. */
-  at: z.int().min(0),
-  /** None if the entry only tells the time, because sales or a hold ended. */
-  commands: z.array(commandSchema),
-});
-
-const configurationSchema = z.strictObject({
-  kind: z.literal('configuration'),
-  command: change.command,
-  /** The members from slot i + ALPHA on, where i is the slot of this entry. */
-  members: z.array(memberSchema).min(1).max(9),
-});
-export type ConfigurationEntry = z.infer<typeof configurationSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */
 const recoverySchema = z.strictObject({
@@ -56,27 +43,32 @@ const recoverySchema = z.strictObject({
 });
 export type Recovery = z.infer<typeof recoverySchema>;
 
-/** From the next slot on, commands of this version may be proposed: all members support it. */
-const versionEntrySchema = z.strictObject({ kind: z.literal('version'), version: z.int().min(1) });
+/** A part of a snapshot holds a piece of the head, which is JSON, or rows of a table. */
+export const SNAPSHOT_PART_KINDS = ['head', 'sales', 'undone', 'admissions', 'shifts', 'lasting', 'refusals'] as const;
+export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
 
-const noOpSchema = z.strictObject({ kind: z.literal('no-op') });
-
-export const valueSchema = z.discriminatedUnion('kind', [
-  foundingSchema,
-  batchSchema,
-  configurationSchema,
-  recoverySchema,
-  versionEntrySchema,
-  noOpSchema,
-]);
-/** The contents of a slot. */
-export type Value = z.infer<typeof valueSchema>;
-
-export const NO_OP: Value = { kind: 'no-op' };
-
-/** The commands of an entry, in order. */
-export function commandsIn(value: Value): readonly Command[] {
-  if (value.kind === 'batch') return value.commands;
-  if (value.kind === 'configuration') return [value.command];
-  return [];
+/** The ticket shop, as an application of Paxos. */
+export interface Shop extends paxos.App {
+  readonly command: Command;
+  readonly bootstrap: Founding;
+  readonly recovery: Recovery;
+  readonly partKind: SnapshotPartKind;
 }
+
+export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
+  requestId: requestIdSchema,
+  member: memberSchema,
+  command: commandSchema,
+  changeCommand: change.command,
+  bootstrap: foundingSchema,
+  recovery: recoverySchema,
+  partKind: z.enum(SNAPSHOT_PART_KINDS),
+};
+
+/** The contents of a slot. */
+export type Value = paxos.Value<Shop>;
+export type ConfigurationEntry = paxos.ConfigurationEntry<Shop>;
+export const valueSchema = paxos.createValueSchema(SHOP_SCHEMAS);
+
+/** Returns the commands in a value, in the order in which they are applied. */
+export const commandsIn = paxos.commandsIn<Shop>;

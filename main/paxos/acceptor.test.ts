@@ -1,22 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { PAGE_BYTES } from '../../shared/constants';
-import { ballot, FOUNDED, member, sale } from '../simulator/scenarios/bench';
 import { Acceptor } from './acceptor';
+import { withDefaults } from './config';
 import { Core } from './core';
-import { restore } from './durable';
-import type { ReplicaConfig } from './inputs';
+import { ballot, batch, founding, member } from './fixtures';
+import { type JournalRecord, restore } from './journal';
 import { RULES } from './rules';
-import type { JournalRecord } from './types';
 
 /** Kiosk 2 sends all messages, in this ballot. */
 const BALLOT = ballot(5, 2);
-const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: sale('a') };
+const FOUNDED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: founding(1, 2, 3) };
+const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
 /** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
   const read = (more: readonly JournalRecord[]) => restore([FOUNDED, ...records, ...more], null, ZERO_BALLOT);
-  const core = new Core({ self: member(1), pageBytes: PAGE_BYTES } as ReplicaConfig, RULES, read([]));
+  const core = new Core(withDefaults({ self: member(1), founders: [], firstRound: 0, random: () => 0 }), RULES, read([]));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
   const written = writes.map(({ record }) => record);
@@ -25,7 +24,7 @@ function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: 
 
 const prepare = (acceptor: Acceptor, from = member(2)) => acceptor.onPrepare(from, { t: 'prepare', ballot: BALLOT, from: 2 });
 const accept = (acceptor: Acceptor, from = member(2)) =>
-  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: sale('a') }] });
+  acceptor.onAccept(from, { t: 'accept', ballot: BALLOT, chosen: 1, entries: [{ slot: 2, value: batch('a') }] });
 
 describe.each([
   ['a Prepare', [], prepare, 'promise'],
@@ -53,16 +52,16 @@ describe.each([
 });
 
 it('a promise lists what was accepted before', () => {
-  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: sale('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
-  expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: sale('b') }] } }]);
+  const { messages } = run([{ t: 'accept', slot: 2, ballot: ballot(1, 3), value: batch('b'), chosen: 1 }], (acceptor) => prepare(acceptor));
+  expect(messages).toMatchObject([{ message: { entries: [{ slot: 2, value: batch('b') }] } }]);
 });
 
 it('a late Accept gets no vote for a slot that was chosen in a higher ballot', () => {
-  expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: sale('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
+  expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: batch('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
 });
 
 it('a Hold is confirmed only for a chosen slot, and after that fact is written', () => {
-  const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: sale('a'), chosen: 1 };
+  const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
   const hold = (acceptor: Acceptor) => acceptor.onHold(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
   expect(run([accepted], hold).messages).toEqual([]);
   const chosenInMemory = run([LEARNED], (acceptor, core) => {

@@ -1,10 +1,9 @@
-import { compareBallots, sameBallot } from '../../shared/ballot';
+import { type Ballot, compareBallots, type Slot, sameBallot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import type { Core } from './core';
-import type { Identity } from './inputs';
 import { sameValue } from './log';
-import type { Ballot, Message, Slot } from './types';
-import { page } from './wire';
+import { type MessageOf, page } from './messages';
+import type { Identity } from './values';
 
 /**
  * Phases 1b and 2b (Lamport, "Paxos Made Simple", section 2.2), for all slots at once. It answers every candidate and leader; they
@@ -14,7 +13,7 @@ export class Acceptor {
   constructor(private readonly core: Core) {}
 
   /** Returns true if the ballot is (now) the promised one. */
-  onPrepare(from: Identity, message: Extract<Message, { t: 'prepare' }>): boolean {
+  onPrepare(from: Identity, message: MessageOf<'prepare'>): boolean {
     const { core } = this;
     if (!ownBallot(from, message.ballot)) return false;
     if (!core.rules.mayVote(core.promised, message.ballot)) {
@@ -36,7 +35,7 @@ export class Acceptor {
   }
 
   /** Returns true if the ballot is (now) the promised one. */
-  onAccept(from: Identity, message: Extract<Message, { t: 'accept' }>): boolean {
+  onAccept(from: Identity, message: MessageOf<'accept'>): boolean {
     const { core } = this;
     if (!ownBallot(from, message.ballot)) return false;
     if (!core.rules.mayVote(core.promised, message.ballot)) {
@@ -82,7 +81,7 @@ export class Acceptor {
   }
 
   /** Confirms, once it is durable, that everything up to a slot is held as chosen. */
-  onHold(from: Identity, message: Extract<Message, { t: 'hold' }>): void {
+  onHold(from: Identity, message: MessageOf<'hold'>): void {
     const { core } = this;
     if (core.log.chosen < message.slot) return;
     this.saveChosen(message.slot);

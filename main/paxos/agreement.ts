@@ -1,10 +1,11 @@
-import { HASH_INTERVAL } from '../../shared/constants';
+import type { KioskId, Slot } from '../../shared/ballot';
+import { isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity } from './inputs';
-import { isMember, type VoterKey, voterKey } from './quorum';
-import { CONTRADICTION_ROUNDS, HEARTBEAT_MS } from './timing';
-import type { KioskId, PeerStatus, Slot } from './types';
+import type { StateHash } from './io';
+import type { PeerStatus } from './messages';
+import { CONTRADICTION_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
+import type { Identity } from './values';
 
 /** Own hashes are kept for this many multiples of HASH_INTERVAL. */
 const HASHES_KEPT = 256;
@@ -12,7 +13,7 @@ const HASHES_KEPT = 256;
 /** What to do about a state that differs from that of others. */
 export type Verdict =
   /** A majority has one other state: this kiosk is wrong and must stop. */
-  | { readonly kind: 'wrong'; readonly why: string }
+  | { readonly kind: 'wrong'; readonly own: StateHash }
   /** No side has a majority yet: nothing is decided until more members are heard. */
   | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
 
@@ -77,16 +78,12 @@ export class Agreement {
       if (!agrees) differing.set(state, (differing.get(state) ?? new Set()).add(voter));
       else if (slot >= from) agreeing.add(voter);
     }
-    for (const side of differing.values()) if (rules.quorum(voters, side)) return { kind: 'wrong', why: this.message() };
+    for (const side of differing.values())
+      if (rules.quorum(voters, side)) return { kind: 'wrong', own: this.election.hash ?? { slot: 0, hash: 'none' } };
     const by = voters.filter((member) => this.opinions.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
     if (rules.quorum(voters, agreeing) || by.length === 0 || !isMember(voters, config.self)) return null;
     this.contradictedAt ??= now;
     // Give the others a few rounds to report their hashes.
     return now - this.contradictedAt < CONTRADICTION_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
-  }
-
-  private message(): string {
-    const { slot, hash } = this.election.hash ?? { slot: 0, hash: 'none' };
-    return `kiosk ${this.core.config.self.kiosk} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
   }
 }

@@ -1,12 +1,29 @@
-import type { FoundingWait } from '../../shared/api/service';
+import type { Ballot, KioskId } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity, Millis } from './inputs';
-import { sameIdentity } from './quorum';
-import { HEARTBEAT_MS } from './timing';
-import type { Ballot, Founding as FoundingValue, KioskId, Member } from './types';
+import { HEARTBEAT_MS, type Millis } from './timing';
+import type { App, Founding as FoundingValue, Identity, Member } from './values';
+
+/** The initial members cannot agree on slot 1. */
+type Conflict<A extends App = App> =
+  /** Other cluster. */
+  | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
+  /** Old incarnation. */
+  | { readonly kind: 'old-incarnation'; readonly kiosk: KioskId }
+  /** Other entry. */
+  | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
+
+/** Status. */
+export type BootstrapStatus<A extends App = App> =
+  /** Joining. */
+  | { readonly kind: 'joining' }
+  /** No log. */
+  | { readonly kind: 'no-log' }
+  /** Signing. */
+  | { readonly kind: 'signing'; readonly awaited: readonly KioskId[] }
+  | Conflict<A>;
 
 /**
  * The founding of a site. Each founder starts with an empty folder and durably signs one list of all founders' incarnations. The
@@ -16,7 +33,7 @@ export class Founding {
   private readonly signatures = new Map<KioskId, string>();
   private sentAt: Millis = Number.NEGATIVE_INFINITY;
   /** Why the signature of a kiosk does not fit, by kiosk. */
-  private readonly disagreements = new Map<KioskId, LocalizedMessage>();
+  private readonly disagreements = new Map<KioskId, Conflict>();
 
   constructor(
     private readonly core: Core,
@@ -28,17 +45,17 @@ export class Founding {
   }
 
   /** What the founding waits for; null once the site is founded. */
-  get waiting(): FoundingWait | null {
+  get waiting(): BootstrapStatus | null {
     if (this.core.founded) return null;
     if (!this.isFounder) {
       const hasLog = this.election.all().some(({ status }) => status !== null && status.chosen > 0);
-      return { kind: this.core.config.mayFound || hasLog ? 'connecting' : 'no_sales' };
+      return { kind: this.core.config.mayFound || hasLog ? 'joining' : 'no-log' };
     }
     const [disagreement] = this.disagreements.values();
-    if (disagreement !== undefined) return { kind: 'disagreement', said: disagreement };
+    if (disagreement !== undefined) return disagreement;
     const missing = this.others().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
     const awaited = missing.length > 0 ? missing : this.others().filter((kiosk) => !this.signatures.has(kiosk));
-    return { kind: 'founding', awaited };
+    return { kind: 'signing', awaited };
   }
 
   /** Signs, sends the signature, and checks whether all have signed. Runs after every input until the site is founded. */
@@ -73,14 +90,12 @@ export class Founding {
     if (!this.core.founded && this.core.signed !== null) this.tell(kiosk);
   }
 
-  private disagreement(kiosk: KioskId, founding: FoundingValue, mine: Member | undefined): LocalizedMessage | null {
+  private disagreement(kiosk: KioskId, founding: FoundingValue, mine: Member | undefined): Conflict | null {
     const { core } = this;
-    if (founding.uid !== core.config.uid) return localized('founder_of_other_site', kiosk);
-    if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) {
-      return localized('founder_of_earlier_data', kiosk);
-    }
+    if (founding.uid !== core.config.uid) return { kind: 'other-cluster', kiosk };
+    if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
     if (core.signed === null || canonicalJson(core.signed) === canonicalJson(founding)) return null;
-    return describeDifference(kiosk, core.signed, founding);
+    return { kind: 'other-entry', kiosk, ours: core.signed, theirs: founding };
   }
 
   private others(): readonly KioskId[] {
@@ -95,7 +110,7 @@ export class Founding {
   /** The list of founders, once all of them are linked. */
   private propose(): FoundingValue | null {
     const members: Member[] = [];
-    let version = this.core.config.foundingVersion ?? 1;
+    let version = this.core.config.foundingVersion;
     for (const kiosk of [...this.core.config.founders].sort((a, b) => a - b)) {
       if (kiosk === this.core.config.self.kiosk) members.push(this.core.config.self);
       else {
@@ -107,8 +122,8 @@ export class Founding {
         version = Math.min(version, neighbour.peer.supports);
       }
     }
-    const { uid, locality, events } = this.core.config;
-    return { kind: 'founding', uid, locality, members, events: [...events], ...(version > 1 ? { version } : {}) };
+    const { uid, completeBootstrap } = this.core.config;
+    return completeBootstrap({ kind: 'founding', uid, members, ...(version > 1 ? { version } : {}) });
   }
 
   private conclude(signed: FoundingValue): void {
@@ -127,12 +142,4 @@ export class Founding {
 function foundingBallot(founding: FoundingValue): Ballot {
   const first = founding.members[0]!;
   return { round: 0, priority: 0, kiosk: first.kiosk, incarnation: first.incarnation };
-}
-
-function describeDifference(kiosk: KioskId, mine: FoundingValue, theirs: FoundingValue): LocalizedMessage {
-  if (canonicalJson(mine.events) !== canonicalJson(theirs.events)) {
-    return localized('founder_with_other_events', kiosk);
-  }
-  if (canonicalJson(mine.locality) !== canonicalJson(theirs.locality)) return localized('founder_with_other_locality', kiosk);
-  return localized('founder_with_other_list', kiosk);
 }

@@ -1,12 +1,11 @@
-import { sameBallot } from '../../shared/ballot';
+import { type Ballot, type KioskId, type Slot, sameBallot } from '../../shared/ballot';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity, Millis, ReplicaView } from './inputs';
+import { type MessageOf, page } from './messages';
 import { Pace } from './pace';
-import type { SnapshotExchange } from './snapshots';
-import { BEHIND_SLOTS, HEARTBEAT_MS } from './timing';
-import type { Ballot, KioskId, Message, Slot } from './types';
-import { page } from './wire';
+import type { Progress, SnapshotExchange } from './snapshots';
+import { BEHIND_SLOTS, HEARTBEAT_MS, type Millis } from './timing';
+import type { Identity } from './values';
 
 /**
  * Learns what is chosen: from the leader's chosen mark for entries accepted in that leader's ballot, and by pages of chosen
@@ -14,7 +13,7 @@ import { page } from './wire';
  */
 export class CatchUp {
   private asked: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
-  private readonly pace = new Pace();
+  private readonly pace: Pace;
   private checkedAt: Millis = Number.NEGATIVE_INFINITY;
   private chosenThen: Slot = 0;
 
@@ -22,7 +21,9 @@ export class CatchUp {
     private readonly core: Core,
     private readonly election: Election,
     private readonly snapshots: SnapshotExchange,
-  ) {}
+  ) {
+    this.pace = new Pace(core.config.pageBytes);
+  }
 
   /**
    * The leader of `ballot` says that everything up to `chosen` is chosen. Requests the entries that this kiosk lacks or holds in
@@ -51,7 +52,7 @@ export class CatchUp {
     core.out.send(kiosk, { t: 'log-request', from: core.log.chosen + 1, bytes: this.pace.bytes });
   }
 
-  onRequest(from: Identity, { from: start, bytes }: Extract<Message, { t: 'log-request' }>): void {
+  onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
     if (start > log.chosen || start < 1) return;
     if (start <= log.base) {
@@ -62,7 +63,7 @@ export class CatchUp {
     this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.chosen, ...this.core.logId });
   }
 
-  onPage(from: Identity, message: Extract<Message, { t: 'log-page' }>): void {
+  onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.frozen || !this.isOfThisLog(message)) return;
     if (this.asked?.kiosk === from.kiosk) this.pace.arrived(core.now - this.asked.at, this.election.responseMs(from.kiosk));
@@ -93,7 +94,7 @@ export class CatchUp {
    * A recovered site may have two logs with a common beginning, and a new kiosk may be linked to both. It keeps to the log of its
    * first page; mixing them would make a third.
    */
-  private isOfThisLog({ generation, recovery }: Extract<Message, { t: 'log-page' }>): boolean {
+  private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
     if (!core.founded && !this.snapshots.busy) core.follow({ generation, recovery });
     const log = core.learnedLog;
@@ -107,7 +108,7 @@ export class CatchUp {
   }
 
   /** Progress in parts of a snapshot or slots of the log; null unless far behind. */
-  get progress(): ReplicaView['fetching'] {
+  get progress(): Progress | null {
     const { lag } = this;
     const { chosen } = this.core.log;
     return this.snapshots.progress ?? (lag === 0 ? null : { have: chosen, of: chosen + lag });

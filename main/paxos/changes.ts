@@ -1,16 +1,13 @@
+import type { KioskId } from '../../shared/ballot';
+import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership } from './leadership';
-import { sameIdentity } from './quorum';
 import { CLOSE_SLOTS, FORWARD_RETRY_MS } from './timing';
-import type { ChangeCommand, ConfigurationEntry, KioskId, Member, RequestId } from './types';
+import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
-/** Most members of a site. */
-const MEMBERS_MAX = 9;
 /** Additions that wait at other kiosks reach a new leader within this time. */
 const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
-
-type Outcome = NonNullable<ChangeCommand['outcome']>;
 
 /** A new configuration, or commands with their outcome that change no member. */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
@@ -35,7 +32,7 @@ export function planChange(
   if (newest === null || waiting.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
   const pending = !core.rules.mayChange(leadership.changePending);
-  const settled = (outcome: Outcome): Plan => [{ ...command, outcome }];
+  const settled = (outcome: string): Plan => [{ ...command, outcome }];
   // The log will repeat the first answer to this id, so the members must not change again.
   if (core.config.isAnswered(command)) return settled('already');
   const { change } = command;
@@ -58,7 +55,8 @@ export function planChange(
       if (members.length === 1) return settled('not_allowed');
       const staying = members.filter((other) => other !== member);
       if (!historyIsKept(core, election, staying)) return null;
-      return core.config.recallsFirst?.(command) ? settled('lent') : configuration(command, staying);
+      const veto = core.config.vetoRemoval(command);
+      return veto === null ? configuration(command, staying) : settled(veto);
     }
     case 'readmit': {
       if (member === undefined) return settled('unknown_kiosk');
@@ -87,7 +85,7 @@ function withdrawal(core: Core, leadership: Leadership, waiting: WaitingChanges,
   const additions = waiting.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
   const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
-  return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' as const })), { ...command, outcome }];
+  return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' })), { ...command, outcome }];
 }
 
 /** The kiosk as a member, if it is linked and nearly up to date. Otherwise null, so that a dead or slow newcomer never stops sales. */

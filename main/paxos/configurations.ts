@@ -1,18 +1,87 @@
+import type { KioskId, Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { governsFrom, type MembershipEntry } from '../log/snapshot';
-import type { Identity } from './inputs';
-import { isMember, voterKey } from './quorum';
-import type { KioskId, Member, Slot } from './types';
+import { ALPHA } from './timing';
+import type { Identity, Member, Value } from './values';
 
-export interface Configuration {
+/** A vote belongs to one incarnation of a kiosk: after its data were lost, a kiosk's new votes must not add to its old ones. */
+export type VoterKey = string;
+
+export function voterKey({ kiosk, incarnation }: Identity): VoterKey {
+  return `${kiosk}:${incarnation}`;
+}
+
+export function sameIdentity(a: Identity, b: Identity): boolean {
+  return a.kiosk === b.kiosk && a.incarnation === b.incarnation;
+}
+
+export function isMember(members: readonly Member[], identity: Identity): boolean {
+  return members.some((member) => sameIdentity(member, identity));
+}
+
+/** Majority size: any two majorities overlap. */
+export function majoritySize(members: readonly Member[]): number {
+  return Math.floor(members.length / 2) + 1;
+}
+
+/** True if the voters include a majority of the members. Other voters and old incarnations count for nothing. */
+export function isMajority(members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean {
+  return members.filter((member) => voters.has(voterKey(member))).length >= majoritySize(members);
+}
+
+/** An entry of the log that sets the members. A replica needs these also below a snapshot. */
+export interface MembershipEntry {
+  readonly slot: Slot;
+  readonly kind: 'founding' | 'configuration' | 'recovery';
+  readonly members: readonly Member[];
+  /** 1 after the founding. Each recovery begins the next one. */
+  readonly generation: number;
+  /** The time of a recovery, in ms since 1970. */
+  readonly at?: number | undefined;
+}
+
+/** The first slot that the members of this entry decide. */
+export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
+  return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
+}
+
+/**
+ * The membership that an entry sets, or null. A configuration changes nothing while an earlier one is pending: two leaders may each
+ * have proposed one, and the next leader has to propose both.
+ * @param before the previous membership
+ */
+export function toMembershipEntry(
+  slot: Slot,
+  value: Value,
+  before: { readonly generation: number; readonly from: Slot } | null,
+): MembershipEntry | null {
+  switch (value.kind) {
+    case 'founding':
+      return { slot, kind: 'founding', members: value.members, generation: 1 };
+    case 'configuration':
+      return before === null || slot < before.from
+        ? null
+        : { slot, kind: 'configuration', members: value.members, generation: before.generation };
+    case 'recovery':
+      return { slot, kind: 'recovery', members: value.members, generation: value.generation, at: value.at };
+    case 'batch':
+    case 'version':
+    case 'no-op':
+      return null;
+  }
+}
+
+/** Identifies a log. */
+export interface LogId {
+  readonly generation: number;
+  readonly recovery: string;
+}
+
+export interface Configuration extends LogId {
   /** The slot that holds it. */
   readonly slot: Slot;
   /** The first slot that its members decide. */
   readonly from: Slot;
   readonly members: readonly Member[];
-  readonly generation: number;
-  /** Unique name of the recovery that began the generation; empty for the first generation. */
-  readonly recovery: string;
 }
 
 /** The chosen configurations, oldest first. The chosen mark has reached each of them. */

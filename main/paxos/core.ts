@@ -1,13 +1,14 @@
-import { compareBallots } from '../../shared/ballot';
-import type { DurableState, LogId } from './durable';
-import type { Lsn, Millis, ReplicaConfig } from './inputs';
+import { type Ballot, compareBallots, type KioskId, type Slot } from '../../shared/ballot';
+import type { ReplicaConfig } from './config';
+import { isMember, type LogId } from './configurations';
+import type { Lsn } from './io';
+import type { DurableState, JournalRecord } from './journal';
 import type { Log } from './log';
 import { Outbox } from './outbox';
 import { PeerMemory } from './peerMemory';
-import { isMember } from './quorum';
 import type { Rules } from './rules';
-import { SLOW_DISK_MS } from './timing';
-import type { Ballot, Command, Founding, JournalRecord, KioskId, Member, RequestId, Slot } from './types';
+import { type Millis, SLOW_DISK_MS } from './timing';
+import type { Command, Founding, Member, RequestId } from './values';
 
 /** State shared by the parts of a replica. `promised` never falls, in memory or on disk; applied <= log.chosen. */
 export class Core {
@@ -46,7 +47,7 @@ export class Core {
   private highestRound: number;
 
   constructor(
-    readonly config: ReplicaConfig,
+    readonly config: Required<ReplicaConfig>,
     readonly rules: Rules,
     durable: DurableState,
   ) {

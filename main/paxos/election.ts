@@ -1,8 +1,8 @@
-import { compareBallots, sameBallot } from '../../shared/ballot';
-import { HASH_INTERVAL } from '../../shared/constants';
+import { type Ballot, compareBallots, type KioskId, sameBallot } from '../../shared/ballot';
+import { sameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import type { Identity, Millis, Peer } from './inputs';
-import { sameIdentity, type VoterKey, voterKey } from './quorum';
+import type { Peer } from './io';
+import type { PeerStatus } from './messages';
 import { RoundTrip } from './roundTrip';
 import { SiteTime } from './siteTime';
 import {
@@ -10,7 +10,9 @@ import {
   BACK_OFF_MS,
   DEFER_MS,
   GRACES_MAX,
+  HASH_INTERVAL,
   HEARTBEAT_MS,
+  type Millis,
   QUIET_AFTER_MS,
   QUIET_HEARTBEAT_MS,
   QUIET_TICK_MS,
@@ -23,7 +25,7 @@ import {
   TICK_MS,
   TRIP_MAX_MS,
 } from './timing';
-import type { Ballot, KioskId, Member, PeerStatus } from './types';
+import type { Identity, Member } from './values';
 
 /** A linked peer. */
 export interface Neighbour {

@@ -1,19 +1,35 @@
-export { restore } from './durable';
-export type {
-  Committed,
-  Envelope,
-  Identity,
-  Input,
-  Lsn,
-  Millis,
-  Peer,
-  Ready,
-  ReplicaConfig,
-  ReplicaView,
-  WriteRequest,
-} from './inputs';
-export type { LogStart } from './log';
+/**
+ * Multi-Paxos as a deterministic state machine without I/O. It replicates a log of commands whose meaning it does not know.
+ *
+ * Start with `counter.test.ts`, which is a complete example. Then read `replica.ts` and `io.ts` for the interface, and `acceptor.ts`
+ * and `leadership.ts` for the two phases. docs/protocol.md describes the whole protocol.
+ */
+export type { BootstrapStatus } from './bootstrap';
+export type { ReplicaConfig } from './config';
+export { governsFrom, type MembershipEntry, toMembershipEntry } from './configurations';
+export type { Envelope, Input, Lsn, Peer, Ready } from './io';
+export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
+export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { Pace } from './pace';
 export { Replica } from './replica';
 export { RULES, type Rules } from './rules';
-export { CLOCK_OFF_MS, TICK_MS } from './timing';
+export { ALPHA, CLOCK_OFF_MS, HASH_INTERVAL, type Millis, TICK_MS } from './timing';
+export {
+  type App,
+  type AppSchemas,
+  type ChangeCommand,
+  type Command,
+  type ConfigurationEntry,
+  commandsIn,
+  createValueSchema,
+  type Entry,
+  type Identity,
+  MEMBERS_MAX,
+  type Member,
+  NO_OP,
+  SNAPSHOT_PART_BYTES,
+  type Snapshot,
+  type SnapshotPart,
+  type Value,
+} from './values';
+export type { ReplicaView } from './view';

@@ -1,16 +1,13 @@
-import { compareBallots, sameBallot } from '../../shared/ballot';
-import { ALPHA } from '../../shared/constants';
+import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { commandsIn, NO_OP } from '../log/values';
-import type { Configuration } from './configurations';
+import { type Configuration, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity, Lsn, Millis } from './inputs';
-import { isMember, type VoterKey, voterKey } from './quorum';
+import type { Lsn } from './io';
+import { entryBytes, type Message, type MessageOf } from './messages';
 import type { PromiseState } from './rules';
-import { CAMPAIGN_MS, HAND_OVER_MS, RESEND_MS } from './timing';
-import type { Ballot, Entry, KioskId, Member, Message, Slot, Value } from './types';
-import { entryBytes } from './wire';
+import { ALPHA, CAMPAIGN_MS, HAND_OVER_MS, type Millis, RESEND_MS } from './timing';
+import { commandsIn, type Entry, type Identity, type Member, NO_OP, type Value } from './values';
 
 /** Gives the next batch or configuration to propose, or null. */
 export interface WorkSource {
@@ -151,7 +148,7 @@ export class Leadership {
     this.core.out.send(kiosk, { t: 'hand-over', ballot: this.ballot, chosen: this.core.log.chosen });
   }
 
-  onPromise(from: Identity, message: Extract<Message, { t: 'promise' }>): void {
+  onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!sameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
     const known = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, chosen: 0 };
@@ -165,13 +162,13 @@ export class Leadership {
     if (!known.complete) this.sendPrepare(from.kiosk, known.coveredTo);
   }
 
-  onAccepted(from: Identity, message: Extract<Message, { t: 'accepted' }>): void {
+  onAccepted(from: Identity, message: MessageOf<'accepted'>): void {
     if (!this.core.rules.acceptanceCounts(this.ballot, message.ballot)) return;
     for (const slot of message.slots) this.acknowledge(slot, voterKey(from));
   }
 
   /** Ignores answers to another ballot or to an earlier, lower Hold. */
-  onHeld(from: Identity, message: Extract<Message, { t: 'held' }>): void {
+  onHeld(from: Identity, message: MessageOf<'held'>): void {
     if (sameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.heldBelow) this.held.add(voterKey(from));
   }
 
@@ -473,7 +470,7 @@ export class Leadership {
       if (value === undefined || value.kind === 'no-op') continue;
       // Everybody hears of cancels, voids and changes at once: a client may repeat the sale at any kiosk.
       const told =
-        value.kind === 'batch' && value.commands.every(({ op }) => op === 'buy')
+        value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)
           ? value.commands
           : this.election.all().map(({ peer }) => peer);
       for (const { kiosk } of told) if (kiosk !== this.core.config.self.kiosk) this.awaiting.add(kiosk);

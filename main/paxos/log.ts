@@ -1,9 +1,8 @@
-import { sameBallot } from '../../shared/ballot';
+import { type Ballot, type Slot, sameBallot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import { type MembershipEntry, toMembershipEntry } from '../log/snapshot';
-import { Configurations } from './configurations';
-import type { Ballot, Entry, Slot, Value } from './types';
+import { Configurations, type MembershipEntry, toMembershipEntry } from './configurations';
+import type { Entry, Value } from './values';
 
 /** An accepted or chosen value, with its ballot. */
 interface HeldEntry {

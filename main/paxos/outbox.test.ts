@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { localized } from '../../shared/i18n/messages';
+import { ballot } from './fixtures';
 import { Outbox } from './outbox';
-import type { Snapshot } from './types';
+import type { Snapshot } from './values';
 
 const SNAPSHOT: Snapshot = { slot: 1, hash: '', parts: [] };
+const AMNESIA = { peer: 2, observed: { ballot: ballot(2), slot: 3 }, stored: { ballot: ballot(1), slot: 2 } };
 
 it.each<[string, (out: Outbox) => void, object]>([
   ['a record', (out) => out.write({ t: 'chosen', slot: 1 }, 0), { writes: [{ lsn: 1, record: { t: 'chosen', slot: 1 } }] }],
@@ -15,19 +16,19 @@ it.each<[string, (out: Outbox) => void, object]>([
   ['a confirmed read', (out) => out.readReady('r', 3), { reads: [{ id: 'r', index: 3 }] }],
   ['a departure', (out) => out.depart('b'), { inFlight: ['b'] }],
   ['a snapshot', (out) => out.install(SNAPSHOT), { install: SNAPSHOT }],
-  ['what was forgotten', (out) => out.reportAmnesia(localized('foreign_page')), { amnesia: localized('foreign_page') }],
-  ['another state', (out) => out.reportContradiction('two values'), { contradicted: 'two values' }],
+  ['what was forgotten', (out) => out.reportAmnesia(AMNESIA), { amnesia: AMNESIA }],
+  ['another state', (out) => out.reportContradiction({ slot: 64, hash: 'own' }), { divergence: { slot: 64, hash: 'own' } }],
 ])('%s is handed out though there is nothing else', (_, fill, expected) => {
-  const nothing = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, contradicted: null };
+  const nothing = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, divergence: null };
   const out = new Outbox();
   expect(out.take([])).toEqual(nothing);
   fill(out);
   expect(out.take([])).toEqual({ ...nothing, ...expected });
-  const { amnesia, contradicted, ...rest } = out.take([]);
+  const { amnesia, divergence, ...rest } = out.take([]);
   // A fault stays set. Everything else is returned once.
   expect(rest).toEqual({ writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null });
-  expect([amnesia, contradicted]).toEqual([
+  expect([amnesia, divergence]).toEqual([
     (expected as { amnesia?: object }).amnesia ?? null,
-    (expected as { contradicted?: string }).contradicted ?? null,
+    (expected as { divergence?: object }).divergence ?? null,
   ]);
 });

@@ -1,6 +1,9 @@
-import type { LocalizedMessage } from '../../shared/i18n/messages';
-import type { Envelope, Lsn, Millis, Ready, WriteRequest } from './inputs';
-import type { JournalRecord, KioskId, Message, RequestId, Slot, Snapshot } from './types';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { Amnesia, Envelope, Lsn, Ready, StateHash, WriteRequest } from './io';
+import type { JournalRecord } from './journal';
+import type { Message } from './messages';
+import type { Millis } from './timing';
+import type { RequestId, Snapshot } from './values';
 
 /** Collects what the engine has to do until it takes it. */
 export class Outbox {
@@ -10,8 +13,8 @@ export class Outbox {
   private reads: { id: RequestId; index: Slot }[] = [];
   private inFlight: RequestId[] = [];
   private snapshot: Snapshot | null = null;
-  private lostVotes: LocalizedMessage | null = null;
-  private contradiction: string | null = null;
+  private lostVotes: Amnesia | null = null;
+  private contradiction: StateHash | null = null;
   /** The writes that are not durable yet. Those of one moment share an item, which has the last record. */
   private readonly unfinished: { lsn: Lsn; readonly at: Millis }[] = [];
   private last: Lsn = 0;
@@ -87,12 +90,12 @@ export class Outbox {
     this.snapshot = snapshot;
   }
 
-  reportAmnesia(reason: LocalizedMessage): void {
-    this.lostVotes ??= reason;
+  reportAmnesia(evidence: Amnesia): void {
+    this.lostVotes ??= evidence;
   }
 
-  reportContradiction(reason: string): void {
-    this.contradiction ??= reason;
+  reportContradiction(own: StateHash): void {
+    this.contradiction ??= own;
   }
 
   take(committed: Ready['committed']): Ready {
@@ -104,7 +107,7 @@ export class Outbox {
       inFlight: this.inFlight,
       install: this.snapshot,
       amnesia: this.lostVotes,
-      contradicted: this.contradiction,
+      divergence: this.contradiction,
     };
     this.snapshot = null;
     this.writes = [];

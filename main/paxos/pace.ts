@@ -1,6 +1,4 @@
-import { PAGE_BYTES } from '../../shared/constants';
-import type { Millis } from './inputs';
-import { PIECE_BYTES, PIECE_MS } from './timing';
+import { type Millis, PIECE_BYTES, PIECE_MS } from './timing';
 
 /**
  * How many bytes to fetch at a time: about what the network transfers within PIECE_MS. Heartbeats and votes on the same link then
@@ -10,7 +8,7 @@ export class Pace {
   private size = PIECE_BYTES;
   private failures = 0;
 
-  constructor(private readonly most = PAGE_BYTES) {}
+  constructor(private readonly most: number) {}
 
   /** Bytes to ask for. */
   get bytes(): number {

@@ -1,53 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
-import { ALPHA, PAGE_BYTES } from '../../shared/constants';
-import { LOCALITY } from '../../shared/testing/locality';
-import { toMembershipEntry } from '../log/snapshot';
-import { NO_OP } from '../log/values';
 import { Agreement } from './agreement';
-import { Configurations } from './configurations';
+import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
-import { restore } from './durable';
 import type { Election } from './election';
+import { ballot, batch, founding, member, PAGE_BYTES } from './fixtures';
+import { type JournalRecord, restore } from './journal';
 import { Log } from './log';
+import { entryBytes, type PeerStatus, page } from './messages';
 import { Pace } from './pace';
 import { PeerMemory } from './peerMemory';
-import { isMajority, majoritySize, voterKey } from './quorum';
-import { HEARTBEAT_MS, PIECE_BYTES, PIECE_MS } from './timing';
-import type { Ballot, Entry, JournalRecord, Member, PeerStatus, Value } from './types';
-import { entryBytes, page } from './wire';
-
-function member(kiosk: number, incarnation = `incarnation${kiosk}`): Member {
-  return { kiosk, incarnation, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
-}
-
-function ballot(round: number, kiosk = 1): Ballot {
-  return { round, priority: 0, kiosk, incarnation: `incarnation${kiosk}` };
-}
-
-function batch(requestId: string): Value {
-  return {
-    kind: 'batch',
-    at: 0,
-    commands: [{ op: 'buy', requestId, kiosk: 1, clerk: 'ann', issued: 0, at: 0, items: [{ event: 'demo', category: 'adult', n: 1 }] }],
-  };
-}
-
-function founding(...kiosks: number[]): Value {
-  return {
-    kind: 'founding',
-    uid: 'uid00000',
-    locality: LOCALITY,
-    members: kiosks.map((kiosk) => member(kiosk)),
-    events: [{ id: 'demo', name: 'Demo', capacity: 9, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
-  };
-}
+import { ALPHA, HEARTBEAT_MS, PIECE_BYTES, PIECE_MS } from './timing';
+import { type Entry, type Member, NO_OP, type Value } from './values';
 
 function change(...kiosks: number[]): Value {
   return {
     kind: 'configuration',
-    command: { op: 'change', requestId: 'c', kiosk: 1, clerk: 'ann', issued: 0, at: 0, change: { kind: 'add', kiosk: 4 } },
+    command: { op: 'change', requestId: 'c', kiosk: 1, change: { kind: 'add', kiosk: 4 } },
     members: kiosks.map((kiosk) => member(kiosk)),
   };
 }
@@ -214,9 +184,7 @@ describe('the log', () => {
     log.hold(
       1,
       ballot(4),
-      JSON.parse(
-        '{"commands":[{"items":[{"n":1,"category":"adult","event":"demo"}],"at":0,"issued":0,"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}',
-      ) as Value,
+      JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value,
     );
   });
 
@@ -281,7 +249,7 @@ describe('pages', () => {
     }));
     const seen: number[] = [];
     for (let from = 0; from < entries.length; ) {
-      const { entries: taken, more } = page(entries.slice(from));
+      const { entries: taken, more } = page(entries.slice(from), PAGE_BYTES);
       expect(taken.length).toBeGreaterThan(0);
       expect(taken.reduce((sum, { value }) => sum + entryBytes(value), 0)).toBeLessThanOrEqual(PAGE_BYTES);
       expect(more?.slot).toBe(entries[from + taken.length]?.slot);
@@ -289,7 +257,7 @@ describe('pages', () => {
       from += taken.length;
     }
     expect(seen).toEqual(entries.map(({ slot }) => slot));
-    expect(page([]).entries).toEqual([]);
+    expect(page([], PAGE_BYTES).entries).toEqual([]);
   });
 });
 

@@ -1,8 +1,7 @@
-import { compareBallots, ZERO_BALLOT } from '../../shared/ballot';
-import type { Remembered } from './durable';
-import type { Identity } from './inputs';
-import { type VoterKey, voterKey } from './quorum';
-import type { Ballot, JournalRecord, KioskId, Slot } from './types';
+import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { type VoterKey, voterKey } from './configurations';
+import type { JournalRecord, Remembered } from './journal';
+import type { Identity } from './values';
 
 /**
  * The highest ballot and slot that each incarnation of a peer voted for, as heard in its Prepare, Promise and Accepted messages.

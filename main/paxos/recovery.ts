@@ -1,20 +1,19 @@
-import type { HeldBack } from '../../shared/commands/recover';
+import type { Slot } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { commandsIn, NO_OP, type Recovery, type Value } from '../log/values';
+import { sameIdentity } from './configurations';
 import type { Core } from './core';
-import { sameIdentity } from './quorum';
-import type { Slot } from './types';
+import { commandsIn, NO_OP, type Recovery, type Value } from './values';
 
 /**
  * The operator recovers a site that has lost its majority for good. This kiosk treats everything it holds as chosen, and begins a
  * new generation in which it alone decides. Entries that only other kiosks knew are lost.
  */
-export function recovered(core: Core, at: number, heldBack: HeldBack | undefined): void {
+export function recovered(core: Core, details: Pick<Recovery, 'at'>): void {
   invariant(core.founded, 'a site that was never opened has nothing to recover');
   const { log, config } = core;
   const ballot = core.nextBallot();
   core.promise(ballot);
-  const learn = (slot: number, value: Parameters<typeof log.hold>[2]) => {
+  const learn = (slot: number, value: Value) => {
     log.hold(slot, ballot, value);
     core.write({ t: 'learn', slot, ballot, value });
     log.choose(slot);
@@ -27,8 +26,7 @@ export function recovered(core: Core, at: number, heldBack: HeldBack | undefined
     kind: 'recovery',
     generation: log.configurations.generation + 1,
     members: [config.self],
-    at,
-    ...(heldBack === undefined ? {} : { heldBack }),
+    ...details,
   };
   learn(last + 1, recovery);
   core.follow(log.configurations);
@@ -42,7 +40,9 @@ function undecided(core: Core, slot: Slot): Value {
   const held = core.log.get(slot);
   if (held === undefined || held.value.kind === 'configuration') return NO_OP;
   if (held.value.kind !== 'batch' || !sameIdentity(held.ballot, core.config.self)) return held.value;
-  const commands = held.value.commands.filter(({ op, requestId }) => (op !== 'buy' && op !== 'hold') || !core.unanswered.has(requestId));
+  const commands = held.value.commands.filter(
+    (command) => !core.config.discardsOnRecovery(command) || !core.unanswered.has(command.requestId),
+  );
   return commands.length === 0 ? NO_OP : { ...held.value, commands };
 }
 

@@ -1,17 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
-import { PAGE_BYTES } from '../../shared/constants';
-import { LOCALITY } from '../../shared/testing/locality';
-import { cancelledBy } from '../tickets';
+import { buy, cancel, member, PAGE_BYTES } from './fixtures';
 import { type Input, type Peer, Replica, type ReplicaConfig } from './index';
-import type { JournalRecord, Member, Message, Value } from './types';
-
-const EVENTS = [{ id: 'demo', name: 'Demo', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1200 }] }];
-
-function member(kiosk: number, incarnation = `incarnation${kiosk}`): Member {
-  return { kiosk, incarnation, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
-}
+import type { StateHash } from './io';
+import type { JournalRecord } from './journal';
+import type { Message } from './messages';
+import type { ChangeCommand, Command, Value } from './values';
 
 function peer(kiosk: number): Peer {
   return { ...member(kiosk), supports: 1, remembers: null };
@@ -20,27 +14,13 @@ function peer(kiosk: number): Peer {
 function config(kiosk: number, founders: readonly number[]): ReplicaConfig {
   return {
     self: member(kiosk),
-    uid: 'uid00000',
-    locality: LOCALITY,
     founders,
-    events: EVENTS,
-    mayFound: true,
-    keptSlots: 512,
-    pageBytes: PAGE_BYTES,
-    batchesInFlight: 16,
-    supports: 1,
-    logVersion: () => 1,
     firstRound: 0,
     random: () => 0.5,
-    clock: () => 0,
-    deadline: () => null,
-    isAnswered: () => false,
-    cancels: cancelledBy,
+    cancels: (command) => ('target' in command ? String(command.target) : null),
+    notifiesOriginOnly: ({ op }) => op === 'buy',
+    discardsOnRecovery: ({ op }) => op === 'buy',
   };
-}
-
-function buy(requestId: string, kiosk = 1): Command {
-  return { op: 'buy', requestId, kiosk, clerk: 'ann', issued: 0, at: 0, items: [{ event: 'demo', category: 'adult', n: 1 }] };
 }
 
 /** A small site with a perfect network and instant disks. The simulator tests the rest. */
@@ -54,7 +34,7 @@ class Site {
   private readonly cuts = new Set<string>();
   /** The state hash that a kiosk reports for a slot. */
   hash: (kiosk: number, slot: number) => string = (_kiosk, slot) => `state ${slot}`;
-  readonly stopped = new Map<number, string>();
+  readonly stopped = new Map<number, StateHash>();
 
   constructor(
     readonly founders: readonly number[],
@@ -89,7 +69,7 @@ class Site {
     replica.step(this.now, input);
     for (;;) {
       const ready = replica.take();
-      if (ready.contradicted !== null) this.stopped.set(kiosk, ready.contradicted);
+      if (ready.divergence !== null) this.stopped.set(kiosk, ready.divergence);
       this.journals.get(kiosk)!.push(...ready.writes.map(({ record }) => record));
       for (const { to, message } of ready.messages) this.queue.push({ from: kiosk, to, message });
       for (const { id } of ready.reads) this.reads.push(id);
@@ -198,8 +178,7 @@ describe('a replica', () => {
     const leader = site.leader()!;
     const [follower, other] = [1, 2, 3].filter((kiosk) => kiosk !== leader) as [number, number];
     const slots = [0, 1, 2].map((index) => site.replicas.get(leader)!.view(site.now).chosen + 1 + index);
-    for (const slot of slots)
-      site.step(leader, { type: 'propose', command: { ...buy(`long${slot}`, leader), clerk: 'x'.repeat(PAGE_BYTES) } });
+    for (const slot of slots) site.step(leader, { type: 'propose', command: buy(`long${slot}`, leader, 'x'.repeat(PAGE_BYTES)) });
     site.queue.splice(0);
     site.step(leader, { type: 'connected', peer: peer(follower) });
     const accepts = site.queue.flatMap(({ message }) => (message.t === 'accept' ? [message] : []));
@@ -289,7 +268,7 @@ describe('a replica', () => {
     site.step(1, { type: 'history', firstSlot: 1 });
     site.step(1, { type: 'snapshot', snapshot: { slot: 1, hash: '', parts: [] } });
     expect(replica.tickMs).toBe(tickMs);
-    site.step(1, { type: 'touched' });
+    site.step(1, { type: 'activity' });
     expect(replica.tickMs).toBeLessThan(tickMs);
   });
 
@@ -320,8 +299,8 @@ describe('a replica', () => {
     const site = new Site([1, 2, 3]);
     site.run(500);
     const leader = site.leader()!;
-    const cancel: Command = { op: 'cancel', requestId: 'undoes', kiosk: leader, clerk: 'ann', issued: 0, at: 0, target: 'undone' };
-    for (const command of [buy('old', leader), buy('undone', leader), cancel, buy('printed', leader)]) {
+    const undo = cancel('undoes', leader, 'undone');
+    for (const command of [buy('old', leader), buy('undone', leader), undo, buy('printed', leader)]) {
       site.step(leader, { type: 'propose', command });
       site.run(100);
     }
@@ -371,8 +350,8 @@ describe('a replica', () => {
     site.queue.splice(0);
     site.step(follower, { type: 'withdraw', requestId: 'given-up' });
     expect(waiting()).toEqual(['given-up']);
-    const cancel: Command = { op: 'cancel', requestId: 'undo', kiosk: leader, clerk: 'ann', issued: 0, at: 0, target: 'given-up' };
-    site.step(leader, { type: 'propose', command: cancel });
+    const undo = cancel('undo', leader, 'given-up');
+    site.step(leader, { type: 'propose', command: undo });
     site.run(500);
     expect(site.sold(follower)).toEqual(['undo']);
     expect(waiting()).toEqual([]);
@@ -405,8 +384,8 @@ describe('a replica', () => {
     expect(propose(buy('unanswered', follower))).toEqual([]);
     site.step(follower, { type: 'tick' });
     expect(journal.at(-1)).toMatchObject({ t: 'pending', command: { requestId: 'unanswered' } });
-    const cancel: Command = { op: 'cancel', requestId: 'undo', kiosk: follower, clerk: 'ann', issued: 0, at: 0, target: 'unanswered' };
-    expect(propose(cancel)).toMatchObject([{ t: 'pending', command: { requestId: 'undo' } }]);
+    const undo = cancel('undo', follower, 'unanswered');
+    expect(propose(undo)).toMatchObject([{ t: 'pending', command: { requestId: 'undo' } }]);
   });
 
   it('hears of a sale elsewhere with the next Accept or soon after, and of a cancel at once', () => {
@@ -434,7 +413,7 @@ describe('a replica', () => {
     expect([site.sold(leader), site.sold(other), site.sold(third)]).toEqual([['a', 'b'], ['a'], ['a']]);
     site.step(third, {
       type: 'propose',
-      command: { op: 'cancel', requestId: 'c', kiosk: third, clerk: 'ann', issued: 0, at: 0, target: 'a' },
+      command: cancel('c', third, 'a'),
     });
     expect(arrive()).toEqual(others);
     expect(site.sold(other)).toEqual(['a', 'b', 'c']);
@@ -463,13 +442,10 @@ describe('a replica', () => {
     const site = new Site([1, 2, 3], [1, 2, 3, 4, 5]);
     site.run(500);
     for (const kiosk of [4, 5]) {
-      const command: Command = {
+      const command: ChangeCommand = {
         op: 'change',
         requestId: `add${kiosk}`,
         kiosk: 1,
-        clerk: 'ann',
-        issued: 0,
-        at: 0,
         change: { kind: 'add', kiosk },
       };
       site.step(1, { type: 'propose', command });
@@ -484,13 +460,10 @@ describe('a replica', () => {
         .members.map(({ kiosk }) => kiosk),
     ).toEqual([1, 2, 3, 4, 5]);
     const leader = site.leader()!;
-    const command: Command = {
+    const command: ChangeCommand = {
       op: 'change',
       requestId: 'remove',
       kiosk: 4,
-      clerk: 'ann',
-      issued: 0,
-      at: 0,
       change: { kind: 'remove', kiosk: leader },
     };
     site.step(4, { type: 'propose', command });
@@ -508,13 +481,10 @@ describe('a replica', () => {
     const site = new Site([1, 2, 3]);
     site.run(500);
     for (const kiosk of [1, 2]) {
-      const command: Command = {
+      const command: ChangeCommand = {
         op: 'change',
         requestId: `remove${kiosk}`,
         kiosk: 3,
-        clerk: 'ann',
-        issued: 0,
-        at: 0,
         change: { kind: 'remove', kiosk },
       };
       site.step(3, { type: 'propose', command });
@@ -565,7 +535,7 @@ describe('a replica', () => {
       site.hash = (kiosk, slot) => (kiosk === 2 ? 'rotten' : `state ${slot}`);
       sellPast64(site);
       expect([...site.stopped.keys()]).toEqual([2]);
-      expect(site.stopped.get(2)).toMatch(/kiosk 2 stops: a majority of the members holds another state at slot 64/);
+      expect(site.stopped.get(2)).toEqual({ slot: 64, hash: 'rotten' });
     });
 
     it('sells nothing while neither side has a majority', () => {

@@ -1,27 +1,25 @@
-import { compareBallots, sameBallot } from '../../shared/ballot';
-import { localized } from '../../shared/i18n/messages';
+import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import type { PersistedState } from '../log/journal';
-import type { MembershipEntry } from '../log/snapshot';
-import { commandsIn } from '../log/values';
 import { Acceptor } from './acceptor';
 import { Agreement } from './agreement';
 import { Founding } from './bootstrap';
 import { CatchUp } from './catchUp';
+import { type ReplicaConfig, withDefaults } from './config';
+import { isMember, type MembershipEntry } from './configurations';
 import { Core } from './core';
-import { restore } from './durable';
 import { Election } from './election';
-import type { Committed, Identity, Input, Millis, Peer, Ready, ReplicaConfig, ReplicaView } from './inputs';
+import type { Input, Peer, Ready } from './io';
+import { type JournalRecord, type PersistedState, type Remembered, restore } from './journal';
 import { Leadership } from './leadership';
 import type { LogStart } from './log';
-import { isMember } from './quorum';
+import type { Message, MessageOf, PeerStatus } from './messages';
 import { recovered, rememberUnanswered } from './recovery';
 import { Routing } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
-import { MEMORY_MS, QUIET_TICK_MS, TICK_MS } from './timing';
-import type { Ballot, Command, KioskId, Message, RequestId, Slot, Snapshot } from './types';
-import { buildView } from './view';
+import { MEMORY_MS, type Millis, QUIET_TICK_MS, TICK_MS } from './timing';
+import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
+import { buildView, type ReplicaView } from './view';
 import { WorkQueue } from './workQueue';
 
 /** Entries given to the application at a time, so that a long replay does not block everything else. */
@@ -32,7 +30,7 @@ const COMMITTED_MAX = 1_000;
  * numbers, like etcd's raft. Inputs go in by `step`; what has to be done comes out by `take`. A thrown InvariantError means: stop
  * this kiosk.
  */
-export class Replica {
+export class Replica<A extends App = App> {
   private readonly core: Core;
   private readonly election: Election;
   private readonly acceptor: Acceptor;
@@ -52,13 +50,17 @@ export class Replica {
 
   /** @param memberships those in the snapshot */
   constructor(
-    config: ReplicaConfig,
-    { snapshot, promised, records }: PersistedState,
+    config: ReplicaConfig<A>,
+    { snapshot, promised, records }: PersistedState<A> = { snapshot: null, promised: ZERO_BALLOT, records: [] },
     memberships: readonly MembershipEntry[] = [],
     rules: Rules = RULES,
   ) {
     const start = snapshot === null ? null : { slot: snapshot.slot, memberships };
-    this.core = new Core(config, rules, restore(records, start, promised));
+    this.core = new Core(
+      withDefaults(config as unknown as ReplicaConfig),
+      rules,
+      restore(records as readonly JournalRecord[], start, promised),
+    );
     this.takenTo = this.core.log.base;
     this.election = new Election(this.core, () => ({
       claims: this.leadership !== null,
@@ -75,16 +77,16 @@ export class Replica {
   }
 
   /** Handles inputs in order, at a time `now` that never goes back. */
-  step(now: Millis, ...inputs: readonly Input[]): void {
+  step(now: Millis, ...inputs: readonly Input<A>[]): void {
     invariant(now >= this.core.now, `time went back from ${this.core.now} to ${now}`);
     this.core.now = now;
-    for (const input of inputs) this.handle(input);
+    for (const input of inputs) this.handle(input as Input);
     this.settle();
   }
 
   /** What the engine has to do now. Each item is returned once. */
-  take(): Ready {
-    const committed: Committed[] = [];
+  take(): Ready<A> {
+    const committed: Entry[] = [];
     while (this.takenTo < this.core.log.chosen && committed.length < COMMITTED_MAX) {
       this.takenTo += 1;
       const held = this.core.log.get(this.takenTo);
@@ -98,11 +100,11 @@ export class Replica {
         if (cancelled !== null) this.routing.applied(cancelled);
       }
     }
-    return this.core.out.take(committed);
+    return this.core.out.take(committed) as Ready<A>;
   }
 
   /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */
-  pending(id: RequestId): Command | null {
+  pending(id: RequestId): A['command'] | null {
     return this.core.pending.get(id) ?? null;
   }
 
@@ -140,9 +142,9 @@ export class Replica {
     return this.core.founded && !this.core.holdsBack && this.catchUp.lag === 0;
   }
 
-  view(now: Millis): ReplicaView {
+  view(now: Millis): ReplicaView<A> {
     const { core, election, founding, catchUp, leadership, selling } = this;
-    return buildView({ core, election, founding, catchUp, leadership }, selling, now);
+    return buildView({ core, election, founding, catchUp, leadership }, selling, now) as ReplicaView<A>;
   }
 
   private handle(input: Input): void {
@@ -151,7 +153,7 @@ export class Replica {
       case 'tick':
         this.tick();
         return;
-      case 'touched':
+      case 'activity':
         return;
       case 'message':
         this.onMessage(input.from, input.message);
@@ -186,20 +188,22 @@ export class Replica {
       case 'installed':
         this.onInstalled(input.start);
         return;
-      case 'save-chosen':
+      case 'save-commit-index':
         this.acceptor.saveChosen(this.core.log.chosen);
         return;
       case 'history':
         this.core.firstSlot = input.firstSlot;
         return;
-      case 'recover':
+      case 'recover': {
+        const { type: _, ...details } = input;
         this.stepDown();
-        recovered(this.core, input.at, input.heldBack);
+        recovered(this.core, details);
         return;
+      }
       case 'slept':
         this.election.forget();
         return;
-      case 'hold-back':
+      case 'suspend':
         this.core.hasOtherLog = input.on;
         return;
       case 'leave':
@@ -265,11 +269,6 @@ export class Replica {
         // A snapshot does not say in which ballots its slots were chosen: they may be above this leader's.
         if (this.core.frozen && this.leadership?.serves) this.stepDown();
         return;
-      case 'history-request':
-      case 'history-page':
-      case 'printer':
-        // Handled by the archive and the screen, not by the consensus.
-        return;
       case 'forward':
         this.routing.onForward(message);
         return;
@@ -310,7 +309,7 @@ export class Replica {
       }
     }
     const verdict = this.agreement.verdict();
-    if (verdict?.kind === 'wrong') this.core.out.reportContradiction(verdict.why);
+    if (verdict?.kind === 'wrong') this.core.out.reportContradiction(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.holdsBack) this.stepDown();
     const content = this.election.content();
@@ -330,7 +329,7 @@ export class Replica {
     for (const record of this.core.peers.unsaved()) this.core.write(record);
   }
 
-  private onStatus(from: Identity, status: Extract<Message, { t: 'ping' }>['status']): void {
+  private onStatus(from: Identity, status: PeerStatus): void {
     this.agreement.onStatus(from, status);
     this.onHigherPromise(from, status.promised);
     if (status.claims && status.promised.kiosk === from.kiosk) this.catchUp.onCommit(from, status.promised, status.chosen);
@@ -345,16 +344,16 @@ export class Replica {
     this.snapshots.onDisconnected(kiosk);
   }
 
-  private onApplied(slot: Slot, hash: string | null): void {
+  private onApplied(slot: Slot, hash: string | undefined): void {
     invariant(
       slot >= this.core.applied && slot <= this.core.log.chosen,
       `applied ${slot} is not between ${this.core.applied} and chosen ${this.core.log.chosen}`,
     );
     this.core.applied = slot;
-    if (hash !== null) this.agreement.applied(slot, hash);
+    if (hash !== undefined) this.agreement.applied(slot, hash);
   }
 
-  private onPrepare(from: Identity, message: Extract<Message, { t: 'prepare' }>): void {
+  private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {
     this.core.peers.heard(from, message.ballot, 0);
     // Nobody votes before the founding.
     if (!this.core.founded) return;
@@ -362,13 +361,13 @@ export class Replica {
     if (this.acceptor.onPrepare(from, message)) this.election.claimed(from);
   }
 
-  private onPromise(from: Identity, message: Extract<Message, { t: 'promise' }>): void {
+  private onPromise(from: Identity, message: MessageOf<'promise'>): void {
     this.core.peers.heard(from, message.ballot, 0);
     this.leadership?.onPromise(from, message);
     if (message.chosen > this.core.log.chosen) this.catchUp.ask(from.kiosk);
   }
 
-  private onAccept(from: Identity, message: Extract<Message, { t: 'accept' }>): void {
+  private onAccept(from: Identity, message: MessageOf<'accept'>): void {
     if (!this.core.founded) {
       this.catchUp.ask(from.kiosk);
       return;
@@ -379,7 +378,7 @@ export class Replica {
     this.catchUp.onCommit(from, message.ballot, message.chosen);
   }
 
-  private onReject(from: Identity, message: Extract<Message, { t: 'reject' }>): void {
+  private onReject(from: Identity, message: MessageOf<'reject'>): void {
     this.core.sawRound(message.promised);
     this.onHigherPromise(from, message.promised);
   }
@@ -452,7 +451,7 @@ export class Replica {
     const has = this.met.has(peer.kiosk) ? { ballot: core.promised, slot: Math.max(core.found.slot, core.lastVoted) } : core.found;
     this.met.add(peer.kiosk);
     if (remembers !== null && (compareBallots(remembers.ballot, has.ballot) > 0 || remembers.slot > has.slot)) {
-      core.out.reportAmnesia(localized('disk_forgot', peer.kiosk, remembers.ballot.round, remembers.slot, has.ballot.round, has.slot));
+      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored: has });
       return;
     }
     election.connected(peer);
@@ -495,7 +494,7 @@ export class Replica {
   }
 
   /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
-  remembers(kiosk: KioskId) {
+  remembers(kiosk: KioskId): readonly Remembered[] {
     return this.core.peers.of(kiosk);
   }
 

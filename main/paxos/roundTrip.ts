@@ -1,5 +1,4 @@
-import type { Millis } from './inputs';
-import { SLOW_GAPS, TRIP_MAX_MS } from './timing';
+import { type Millis, SLOW_GAPS, TRIP_MAX_MS } from './timing';
 
 interface Trip {
   /** Smoothed time of an answer, and its variation. */

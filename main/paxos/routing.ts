@@ -1,10 +1,10 @@
-import { commandsIn } from '../log/values';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity, Millis } from './inputs';
-import { FORWARD_COMMANDS_MAX, FORWARD_RETRY_MAX_MS, FORWARD_RETRY_MS, TICK_MS } from './timing';
-import type { Command, KioskId, Message, RequestId, Slot } from './types';
+import type { MessageOf } from './messages';
+import { FORWARD_COMMANDS_MAX, FORWARD_RETRY_MAX_MS, FORWARD_RETRY_MS, type Millis, TICK_MS } from './timing';
+import { type Command, commandsIn, type Identity, isChange, type RequestId } from './values';
 import type { WorkQueue } from './workQueue';
 
 /** A message passes through at most one kiosk between its origin and the leader. */
@@ -118,7 +118,7 @@ export class Routing {
 
   /** Whether a kiosk continues this command by itself after a restart. */
   private goesOn(command: Command): boolean {
-    return this.core.config.cancels(command) !== null || (command.op === 'change' && command.change.kind === 'add');
+    return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
 
   /** A serving leader is reached, directly or through one other kiosk. */
@@ -126,7 +126,7 @@ export class Routing {
     return this.work.open || this.next() !== null;
   }
 
-  onForward(message: Extract<Message, { t: 'forward' }>): void {
+  onForward(message: MessageOf<'forward'>): void {
     if (this.work.open) {
       for (const command of message.commands) this.work.accept(command);
       return;
@@ -136,7 +136,7 @@ export class Routing {
     this.core.out.send(leader, { ...message, hops: message.hops + 1 });
   }
 
-  onRead(from: Identity, message: Extract<Message, { t: 'read' }>): void {
+  onRead(from: Identity, message: MessageOf<'read'>): void {
     if (this.work.open) {
       this.work.read(message.id, from.kiosk);
       return;

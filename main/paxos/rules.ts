@@ -1,7 +1,6 @@
-import { compareBallots as compare, sameBallot } from '../../shared/ballot';
-import type { Configurations } from './configurations';
-import { isMajority, type VoterKey } from './quorum';
-import type { Ballot, Member, Slot, Value } from './types';
+import { type Ballot, compareBallots as compare, type Slot, sameBallot } from '../../shared/ballot';
+import { type Configurations, isMajority, type VoterKey } from './configurations';
+import type { Member, Value } from './values';
 
 /** An acceptor's answer to Prepare, as far as it has come in. */
 export interface PromiseState {

@@ -1,7 +1,7 @@
+import { voterKey } from './configurations';
 import type { Core } from './core';
-import type { Identity, Millis } from './inputs';
-import { voterKey } from './quorum';
-import { CLOCK_OFF_MS } from './timing';
+import { CLOCK_OFF_MS, type Millis } from './timing';
+import type { Identity } from './values';
 
 /** A linked peer's clock. */
 interface PeerClock {

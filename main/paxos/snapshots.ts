@@ -1,10 +1,16 @@
-import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Identity, Millis } from './inputs';
+import type { MessageOf } from './messages';
 import { Pace } from './pace';
-import { SNAPSHOT_PINNED_MS } from './timing';
-import type { KioskId, Message, Slot, Snapshot, SnapshotPart } from './types';
+import { type Millis, SNAPSHOT_PINNED_MS } from './timing';
+import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
+
+/** Progress. */
+export interface Progress {
+  readonly have: number;
+  readonly of: number;
+}
 
 /** A snapshot being fetched. */
 interface Fetch {
@@ -49,7 +55,7 @@ export class SnapshotExchange {
     return this.installs !== null;
   }
 
-  get progress(): { readonly have: number; readonly of: number } | null {
+  get progress(): Progress | null {
     if (this.installs !== null) return { have: 1, of: 1 };
     return this.fetch === null || !this.busy ? null : { have: this.fetch.parts.length, of: Math.max(1, this.fetch.of) };
   }
@@ -66,7 +72,7 @@ export class SnapshotExchange {
     this.ask(this.fetch);
   }
 
-  onRequest(from: Identity, message: Extract<Message, { t: 'snapshot-request' }>): void {
+  onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
     const snapshot = this.wanted(message.slot);
     if (snapshot === null) return;
     // If that snapshot is gone, send the beginning of the newest one.
@@ -87,7 +93,7 @@ export class SnapshotExchange {
     });
   }
 
-  onPage(from: Identity, message: Extract<Message, { t: 'snapshot-page' }>): void {
+  onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
     if (this.fetch === null || this.fetch.from !== from.kiosk) return;
     if (message.slot <= this.core.log.chosen) {
       this.fetch = null;

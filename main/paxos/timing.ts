@@ -1,5 +1,10 @@
-import type { Millis } from './inputs';
+/** Milliseconds. */
+export type Millis = number;
 
+/** Alpha. */
+export const ALPHA = 16;
+/** Hash. */
+export const HASH_INTERVAL = 64;
 /** A clock that is further than this from the median of the members' clocks is wrong. */
 export const CLOCK_OFF_MS: Millis = 60_000;
 /** Time between ticks, and on a quiet site. */

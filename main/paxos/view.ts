@@ -1,10 +1,63 @@
-import type { Founding } from './bootstrap';
+import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
+import type { BootstrapStatus, Founding } from './bootstrap';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';
-import type { Millis, ReplicaView } from './inputs';
 import type { Leadership } from './leadership';
-import type { KioskId } from './types';
+import type { Progress } from './snapshots';
+import type { Millis } from './timing';
+import type { App, Member } from './values';
+
+/** A snapshot of the replica for status answers and the screen. */
+export interface ReplicaView<A extends App = App> {
+  readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
+  readonly ballot: Ballot;
+  /** The leader that this kiosk follows, or itself; null if there is none. */
+  readonly leader: KioskId | null;
+  /** It leads, or reaches a serving leader directly or through one other kiosk. */
+  readonly selling: boolean;
+  /** It reaches a majority of the members, itself included. */
+  readonly majority: boolean;
+  readonly connected: readonly KioskId[];
+  readonly chosen: Slot;
+  readonly applied: Slot;
+  /** Members of the newest chosen configuration. */
+  readonly members: readonly Member[];
+  /** The slot from which the newest configuration governs, and whether the chosen mark has reached it. */
+  readonly inForceFrom: Slot;
+  readonly inForce: boolean;
+  readonly generation: number;
+  /** Name of the recovery that began the generation; empty for the first. */
+  readonly recovery: string;
+  /** This kiosk was removed from the site at this slot; null if not. */
+  readonly removedFrom: Slot | null;
+  /** A member has its id and another incarnation: it lost its data. `change readmit` lets it vote again. */
+  readonly lostData: boolean;
+  /** How long the disk has kept the oldest write waiting. */
+  readonly diskMs: Millis;
+  /** How far this machine's clock is ahead of the site's time; 0 if it is right. */
+  readonly clockOffMs: Millis;
+  /** Members whose state differs, while it is unclear who is right. */
+  readonly disputedBy: readonly KioskId[];
+  /** Progress of a kiosk that is far behind, in parts of a snapshot or slots of the log. */
+  readonly fetching: Progress | null;
+  /** Requests of this kiosk's clients whose outcome is unknown, oldest first. */
+  readonly pending: readonly A['command'][];
+  /** What the founding waits for; null if the site is founded. */
+  readonly waiting: BootstrapStatus<A> | null;
+  readonly peers: readonly {
+    readonly kiosk: KioskId;
+    readonly incarnation: Incarnation;
+    readonly heardMs: Millis;
+    /** It has lately answered a heartbeat. */
+    readonly reached: boolean;
+    readonly chosen: Slot;
+    readonly applied: Slot;
+    readonly firstSlot: Slot;
+    /** The kiosks that it says it reaches. */
+    readonly reaches: readonly KioskId[] | null;
+  }[];
+}
 
 export interface ReplicaDeps {
   readonly core: Core;
@@ -58,7 +111,7 @@ function leaderSeen({ core, election }: ReplicaDeps): KioskId | null {
 }
 
 function currentRole({ core, election, founding, leadership }: ReplicaDeps): ReplicaView['role'] {
-  if (!core.founded) return founding.isFounder ? 'founding' : 'learner';
+  if (!core.founded) return founding.isFounder ? 'bootstrapping' : 'learner';
   if (leadership !== null) return leadership.serves ? 'leader' : 'candidate';
   if (!core.isVoter) return core.removed ? 'removed' : 'learner';
   return election.content() ? 'follower' : 'candidate';

@@ -1,14 +1,16 @@
+import type { KioskId, Slot } from '../../shared/ballot';
 import { planChange, type WaitingChanges } from './changes';
+import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership, WorkSource } from './leadership';
-import { sameIdentity } from './quorum';
 import { BATCH_BYTES_MAX, BATCH_COMMANDS_MAX } from './timing';
-import type { ChangeCommand, Command, KioskId, RequestId, Slot, Value } from './types';
+import { type ChangeCommand, type Command, isChange, type RequestId, type Value } from './values';
 
 /** Most requests in each of the two maps of applied ones. They keep a late repeat out of the log. */
 const RECENT_MAX = 5_000;
 
+/** Attempt. */
 type Try = Pick<Command, 'kiosk' | 'issued' | 'at'>;
 
 interface WaitingRead {
@@ -56,7 +58,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     const applied = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
     if (applied !== undefined && isSame(applied, command)) return;
     if (this.leadership?.carries(command.requestId)) return;
-    if (command.op === 'change') this.changes.set(command.requestId, command);
+    if (isChange(command)) this.changes.set(command.requestId, command);
     else this.commands.set(command.requestId, command);
   }
 
@@ -149,8 +151,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
       this.changes.delete(id);
       for (const planned of 'kind' in plan ? [plan.command] : plan) {
         this.changes.delete(planned.requestId);
-        if (planned.op === 'change' && planned.change.kind === 'leader' && planned.outcome === 'done')
-          this.leadership!.handOverTo(planned.change.kiosk);
+        if (planned.change.kind === 'leader' && planned.outcome === 'done') this.leadership!.handOverTo(planned.change.kiosk);
       }
       return plan;
     }

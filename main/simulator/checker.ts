@@ -1,14 +1,14 @@
 import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { ALPHA } from '../../shared/constants';
 import { canonicalJson } from '../../shared/hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
-import { commandsIn, type Member } from '../log/values';
-import type { Committed } from '../paxos';
+import { commandsIn, type Member, type Shop } from '../log/values';
+import type { Entry } from '../paxos';
+import { ALPHA } from '../paxos';
 import { Books } from './books';
 import type { SimulatedKiosk } from './kiosk';
 import { ReserveChecker } from './reserveChecker';
@@ -319,7 +319,7 @@ export class Checker {
   }
 
   /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all founders. */
-  private checkQuorum(kiosk: SimulatedKiosk, { slot, value: entry }: Committed, value: string): void {
+  private checkQuorum(kiosk: SimulatedKiosk, { slot, value: entry }: Entry<Shop>, value: string): void {
     if (entry.kind === 'founding') {
       for (const member of entry.members) {
         // The last founder's own signature and slot 1 may be in the same write.
@@ -349,7 +349,7 @@ export class Checker {
     this.heldAsChosen.set(voter, Math.max(slot, this.heldAsChosen.get(voter) ?? 0));
   }
 
-  private learn({ slot, value }: Committed): void {
+  private learn({ slot, value }: Entry<Shop>): void {
     if (value.kind === 'version') this.version = value.version;
     if (value.kind === 'founding') this.configurations.push({ from: 1, members: value.members, isChange: false });
     // A configuration that was chosen while another was pending changes nothing.
@@ -362,7 +362,7 @@ export class Checker {
     }
   }
 
-  private checkEffects({ slot, value }: Committed, results: readonly CommandResult[]): void {
+  private checkEffects({ slot, value }: Entry<Shop>, results: readonly CommandResult[]): void {
     if (value.kind === 'batch' || value.kind === 'recovery') this.books.tell(value.at);
     for (const [index, command] of commandsIn(value).entries()) {
       const result = results[index]!;

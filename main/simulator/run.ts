@@ -1,5 +1,6 @@
-import { ALPHA, PAGE_BYTES } from '../../shared/constants';
+import { PAGE_BYTES } from '../../shared/constants';
 import type { EngineRules } from '../engine';
+import { ALPHA } from '../paxos';
 import { type Faults, swarm } from './faults';
 import { checkIdle } from './idle';
 import type { Variant } from './kiosk';

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { LOCALITY } from '../../shared/testing/locality';
+import type { EngineView } from '../engine';
 import { Addresses } from '../mesh/addresses';
-import type { ReplicaView } from '../paxos';
 import { buildView, classifyConnection } from './view';
 
 /** One of three kiosks that has heard nobody yet. */
@@ -15,7 +15,7 @@ const ALONE = {
   reportedRemovedFrom: null,
 } as unknown as Parameters<typeof classifyConnection>[0];
 
-function connection(rest: Partial<Omit<typeof ALONE, 'replica'>>, replica: Partial<ReplicaView> = {}, reached = [1]) {
+function connection(rest: Partial<Omit<typeof ALONE, 'replica'>>, replica: Partial<EngineView> = {}, reached = [1]) {
   return classifyConnection({ ...ALONE, ...rest, replica: { ...ALONE.replica, ...replica } }, reached);
 }
 

@@ -5,9 +5,9 @@ import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
 import { APP_VERSION } from '../../shared/version';
+import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { Addresses } from '../mesh/addresses';
-import type { ReplicaView } from '../paxos';
 import type { ChosenPrinters } from './chosenPrinters';
 import { RUNTIME } from './runtime';
 
@@ -16,7 +16,7 @@ const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
 export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve'> {
-  readonly replica: ReplicaView;
+  readonly replica: EngineView;
   readonly site: SiteFile;
   readonly locality: Locality;
   readonly self: KioskSpec;
@@ -83,7 +83,7 @@ function displayedRole({ replica, reportedRemovedFrom }: ViewSources): KioskView
   return reportedRemovedFrom === null ? replica.role : 'removed';
 }
 
-function reachedMembers(replica: ReplicaView, self: number): readonly number[] {
+function reachedMembers(replica: EngineView, self: number): readonly number[] {
   const heard = ({ kiosk, incarnation }: Member) =>
     replica.peers.some((peer) => peer.kiosk === kiosk && peer.incarnation === incarnation && peer.reached);
   return replica.members.filter((member) => member.kiosk === self || heard(member)).map(({ kiosk }) => kiosk);
@@ -152,12 +152,7 @@ function inSteps(ms: number | null): number | null {
   return Math.floor(ms / step) * step;
 }
 
-function membershipStatus(
-  replica: ReplicaView,
-  kiosk: number,
-  isSelf: boolean,
-  incarnation: string | undefined,
-): KioskOnScreen['standing'] {
+function membershipStatus(replica: EngineView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskOnScreen['standing'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';

@@ -10,9 +10,9 @@ import {
   SNAPSHOT_PART_BYTES,
   type Snapshot,
   type SnapshotPart,
-  type SnapshotPartKind,
   snapshotHeadSchema,
 } from '../log/snapshot';
+import type { SnapshotPartKind } from '../log/values';
 import type { PoolState } from './pool';
 
 /** Version of the commands, unless the log says otherwise. */

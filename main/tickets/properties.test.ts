@@ -8,7 +8,8 @@ import type { EventAction } from '../../shared/commands/event';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { Gate } from '../../shared/domain/gate';
 import type { EventSpec } from '../../shared/domain/site';
-import { NO_OP, type Value, valueSchema } from '../log/values';
+import { type Value, valueSchema } from '../log/values';
+import { NO_OP } from '../paxos';
 import { batch, event, founding } from './fixtures';
 import { Tickets } from './index';
 

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
-import { ALPHA } from '../../shared/constants';
 import { InvariantError } from '../../shared/invariant';
-import { NO_OP, type Value } from '../log/values';
+import type { Value } from '../log/values';
+import { ALPHA, NO_OP } from '../paxos';
 import { batch, buy, change, event, founding } from './fixtures';
 import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 

@@ -5,12 +5,11 @@ import type { HeldBack } from '../../../shared/commands/recover';
 import type { CodeCheck } from '../../../shared/domain/codes';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
-import type { Escrow } from '../../engine';
+import type { EngineView, Escrow } from '../../engine';
 import type { History } from '../../history/history';
 import type { PendingRequests } from '../../kiosk/pendingRequests';
 import type { Reads } from '../../kiosk/reads';
 import type { Addresses } from '../../mesh/addresses';
-import type { ReplicaView } from '../../paxos';
 import type { Tickets } from '../../tickets';
 import type { Actions } from '../actions';
 
@@ -28,7 +27,7 @@ export interface HandlerDeps {
   /** This machine's clock is known to be wrong: no sales. */
   readonly isEarly: () => boolean;
   readonly view: () => KioskView;
-  readonly replica: () => ReplicaView;
+  readonly replica: () => EngineView;
   /** The state of the application. */
   readonly tickets: () => Tickets;
   readonly escrow: Pick<Escrow, 'ledger' | 'view' | 'findRefusal' | 'reaches'>;

@@ -3,10 +3,10 @@ import type { Slot } from '../../../shared/ballot';
 import type { AddKioskRequest } from '../../../shared/commands/addKiosk';
 import type { Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
-import { ALPHA } from '../../../shared/constants';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import type { EngineView } from '../../engine';
 import { HOUSEKEEPING_MS } from '../../kiosk/timing';
-import type { ReplicaView } from '../../paxos';
+import { ALPHA } from '../../paxos';
 import type { HandlerDeps } from './deps';
 import { refusing, unable, unanswered } from './responses';
 
@@ -120,7 +120,7 @@ export class Membership {
   }
 
   /** A removal waits until a majority of the remaining members has the whole history. */
-  private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: ReplicaView, leaving: number): ProgressResponse {
+  private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, leaving: number): ProgressResponse {
     const staying = replica.members.filter((member) => member.kiosk !== leaving);
     const deps = staying.map((member) => {
       if (member.kiosk === this.deps.kiosk) return share(this.deps.history.firstSlot, replica.applied);

@@ -1,13 +1,13 @@
 import { type Ballot, ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import { ALPHA, PAGE_BYTES } from '../../../shared/constants';
 import { LOCALITY } from '../../../shared/testing/locality';
+import { COMMAND_TRAITS } from '../../engine';
 import type { JournalRecord } from '../../log/journal';
-import type { Message, PeerStatus } from '../../log/messages';
 import type { Snapshot } from '../../log/snapshot';
-import type { Member, Value } from '../../log/values';
-import { type Input, type Peer, Replica, RULES, type Rules } from '../../paxos';
-import { cancelledBy } from '../../tickets';
+import type { Member, Shop, Value } from '../../log/values';
+import { type Input, type Message as PaxosMessage, type Peer, type PeerStatus, Replica, RULES, type Rules } from '../../paxos';
+
+type Message = PaxosMessage<Shop>;
 
 export function member(kiosk: number): Member {
   return { kiosk, incarnation: `incarnation${kiosk}`, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
@@ -61,28 +61,17 @@ export class Bench {
   readonly applied: { slot: number; value: Value }[] = [];
   /** Snapshots that it wants to install. */
   readonly installs: Snapshot[] = [];
-  readonly replica: Replica;
+  readonly replica: Replica<Shop>;
 
   constructor(kiosk: number, records: readonly JournalRecord[], rules: Partial<Rules> = {}) {
-    this.replica = new Replica(
+    this.replica = new Replica<Shop>(
       {
         self: member(kiosk),
         uid: 'uid00000',
-        locality: LOCALITY,
         founders: [1, 2, 3],
-        events: [],
-        mayFound: true,
-        keptSlots: 512,
-        pageBytes: PAGE_BYTES,
-        batchesInFlight: ALPHA,
-        supports: 1,
-        logVersion: () => 1,
         firstRound: 0,
         random: () => 0.5,
-        clock: () => 0,
-        deadline: () => null,
-        isAnswered: () => false,
-        cancels: cancelledBy,
+        ...COMMAND_TRAITS,
       },
       { snapshot: null, promised: ZERO_BALLOT, records },
       [],
@@ -91,7 +80,7 @@ export class Bench {
     for (const other of [1, 2, 3]) if (other !== kiosk) this.step({ type: 'connected', peer: peer(other) });
   }
 
-  step(input: Input): void {
+  step(input: Input<Shop>): void {
     this.replica.step(this.now, input);
     for (;;) {
       const ready = this.replica.take();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ALPHA } from '../../../shared/constants';
+import { ALPHA } from '../../paxos';
 import { CALM } from '../faults';
 import { ended, grow, opened, SEEDS, settled } from './harness';
 

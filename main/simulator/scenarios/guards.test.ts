@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ALPHA } from '../../../shared/constants';
 import type { JournalRecord } from '../../log/journal';
-import { NO_OP, type Value } from '../../log/values';
+import type { Value } from '../../log/values';
+import { ALPHA, NO_OP } from '../../paxos';
 import { Bench, ballot, buy, FIRST_LOG, FOUNDED, member, peer, sale, snapshotPage } from './bench';
 
 /** Messages that a replica must ignore: of another ballot, out of order, or from a kiosk without a vote. */

@@ -39,7 +39,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
       const site = quiet(seed);
       const leader = site.leader()!;
       const other = leader === 1 ? 2 : 1;
-      if (touched) site.kiosk(other).input({ type: 'touched' });
+      if (touched) site.kiosk(other).input({ type: 'activity' });
       site.run(100);
       site.pause(leader, 30_000);
       expect(site.until(() => ![null, leader].includes(site.view(other).leader), touched ? 700 : 3_000)).toBe(true);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Ballot } from '../../../shared/ballot';
-import { ALPHA } from '../../../shared/constants';
 import type { JournalRecord } from '../../log/journal';
-import type { Message } from '../../log/messages';
-import { NO_OP, type Value } from '../../log/values';
+import type { Shop, Value } from '../../log/values';
+import type { Message } from '../../paxos';
+import { ALPHA, NO_OP } from '../../paxos';
 import { Bench, ballot, buy, countsStrangers, FIRST_LOG, FOUNDED, member, peer, sale } from './bench';
 
 /** Scenarios with one replica. The test sends it every message itself. */
@@ -56,7 +56,7 @@ describe('choosing values, message by message', () => {
   it('S2: the value of the highest ballot is proposed again, even if only one member accepted it', () => {
     const bench = new Bench(1, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }]);
     const mine = bench.campaign(ballot(5, 3));
-    const promise = (entries: { slot: number; ballot: Ballot; value: Value }[]): Message => ({
+    const promise = (entries: { slot: number; ballot: Ballot; value: Value }[]): Message<Shop> => ({
       t: 'promise',
       ballot: mine,
       from: 2,

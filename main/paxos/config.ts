@@ -1,0 +1,91 @@
+import type { KioskId } from '../../shared/ballot';
+import { ALPHA } from './timing';
+import type { App, ConfigurationEntry, Founding, Member, RequestId } from './values';
+
+/** The parameters of a replica. Its callbacks are called synchronously from `step` and `take`, and must not call the replica. */
+export interface ReplicaConfig<A extends App = App> {
+  /** This node, as it would appear in a configuration. */
+  readonly self: Member;
+  /** The nodes that bootstrap the cluster. The list must be the same at all of them. It is ignored once slot 1 is known. */
+  readonly founders: readonly KioskId[];
+  /**
+   * Heartbeat rounds are numbered from here. The numbers must differ from those of every earlier run of this node. Otherwise a late
+   * response to an earlier run could confirm a read, which would then be stale.
+   */
+  readonly firstRound: number;
+  /** Returns a random number in [0, 1). It spreads out the retries of failed elections. */
+  readonly random: () => number;
+
+  /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */
+  readonly uid?: string;
+  /** Must be false if this node has lost its data: it may then join the cluster, but not bootstrap it again. The default is true. */
+  readonly mayFound?: boolean;
+  /** Returns the wall clock in milliseconds since 1970. It may be wrong and may jump. By default it stands still at 0. */
+  readonly clock?: () => number;
+
+  /**
+   * How many entries below the newest snapshot stay in memory, so that a node that is slightly behind does not have to fetch the
+   * whole snapshot. The default is 512.
+   */
+  readonly keptSlots?: number;
+  /** The approximate limit on the entries in one message. A single larger entry is still sent. The default is 256 KiB. */
+  readonly pageBytes?: number;
+  /** How many batches may await a majority at once. A low limit makes batches larger under load. The default and maximum is ALPHA. */
+  readonly batchesInFlight?: number;
+
+  /** The newest version of commands that this node can apply. The default is 1. */
+  readonly supports?: number;
+  /** The version at which a new cluster starts, provided that all initial members support it. The default is 1. */
+  readonly foundingVersion?: number;
+  /** Returns the version in the last `version` or bootstrap entry that the application has applied. The default is 1. */
+  readonly logVersion?: () => number;
+
+  /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. By default there is none. */
+  readonly completeBootstrap?: (entry: Founding) => A['bootstrap'];
+  /**
+   * Returns the time, in milliseconds since 1970, at which the application's state changes by itself, or null. If no other batch is
+   * in flight then, the leader proposes an empty one, so that all nodes see the time pass at the same slot. By default there is none.
+   */
+  readonly deadline?: () => number | null;
+  /** Reports whether the application already has a result for a command, which then is no longer pending. The default is false. */
+  readonly isAnswered?: (command: A['command']) => boolean;
+  /**
+   * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
+   * it is proposed, and is sent again after a restart.
+   */
+  readonly cancels?: (command: A['command']) => RequestId | null;
+  /** Lets the application refuse the removal of a member. It returns the command's `outcome`, or null to allow it, as by default. */
+  readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
+  /**
+   * Reports whether only the node that submitted a command has to learn at once that it is committed. The others then learn it with
+   * the next Accept, or within two ticks, which saves one message per node and slot. The default is false.
+   */
+  readonly notifiesOriginOnly?: (command: A['command']) => boolean;
+  /**
+   * Reports whether a forced recovery should discard a command that this node proposed as leader but never saw chosen. No client was
+   * told that it succeeded, and a surviving majority may have decided otherwise. The default is false.
+   */
+  readonly discardsOnRecovery?: (command: A['command']) => boolean;
+}
+
+export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
+  return {
+    uid: '',
+    mayFound: true,
+    clock: () => 0,
+    keptSlots: 512,
+    pageBytes: 256 * 1024,
+    batchesInFlight: ALPHA,
+    supports: 1,
+    foundingVersion: 1,
+    logVersion: () => 1,
+    completeBootstrap: (entry) => entry,
+    deadline: () => null,
+    isAnswered: () => false,
+    cancels: () => null,
+    vetoRemoval: () => null,
+    notifiesOriginOnly: () => false,
+    discardsOnRecovery: () => false,
+    ...config,
+  };
+}

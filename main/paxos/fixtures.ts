@@ -1,0 +1,30 @@
+/** Values for the tests of this folder. Their application sells something, and can cancel a sale. */
+import type { Ballot } from '../../shared/ballot';
+import type { Command, Member, Value } from './values';
+
+export const PAGE_BYTES = 256 * 1024;
+
+export function member(kiosk: number, incarnation = `incarnation${kiosk}`): Member {
+  return { kiosk, incarnation, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
+}
+
+export function ballot(round: number, kiosk = 1): Ballot {
+  return { round, priority: 0, kiosk, incarnation: `incarnation${kiosk}` };
+}
+
+export function buy(requestId: string, kiosk = 1, clerk = 'ann'): Command & { readonly clerk: string } {
+  return { op: 'buy', requestId, kiosk, clerk };
+}
+
+export function cancel(requestId: string, kiosk: number, target: string): Command & { readonly target: string } {
+  return { op: 'cancel', requestId, kiosk, target };
+}
+
+/** A batch with one sale. */
+export function batch(requestId: string): Value {
+  return { kind: 'batch', at: 0, commands: [buy(requestId)] };
+}
+
+export function founding(...kiosks: number[]): Value {
+  return { kind: 'founding', uid: '', members: kiosks.map((kiosk) => member(kiosk)) };
+}

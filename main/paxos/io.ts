@@ -1,0 +1,109 @@
+/** What goes into a replica through `step`, and what comes out of it through `take`. */
+import type { Ballot, KioskId, Slot } from '../../shared/ballot';
+import type { JournalRecord, Remembered } from './journal';
+import type { LogStart } from './log';
+import type { Message } from './messages';
+import type { App, Entry, Identity, Member, Recovery, RequestId, Snapshot } from './values';
+
+/** The log sequence number of a journal record. Each `Replica` object counts its records from 1. */
+export type Lsn = number;
+
+/** A peer, as it introduced itself when the link was opened. */
+export interface Peer extends Member {
+  /** The newest version of commands that it can apply. */
+  readonly supports: number;
+  /** What its `Replica.observedVotes` returned for this incarnation of the local node, or null if there was nothing. */
+  readonly remembers: Remembered | null;
+}
+
+export type Input<A extends App = App> =
+  /** Drives heartbeats, timeouts and retries. It must be given every `Replica.tickMs` milliseconds. */
+  | { readonly type: 'tick' }
+  /** A link to a peer has opened. There is at most one link per peer, and messages from a peer without a link are ignored. */
+  | { readonly type: 'connected'; readonly peer: Peer }
+  | { readonly type: 'disconnected'; readonly kiosk: KioskId }
+  | { readonly type: 'message'; readonly from: Identity; readonly message: Message<A> }
+  /** Submits a command at any node. It is sent to the leader until it is committed or withdrawn. Submitting it twice is harmless. */
+  | { readonly type: 'propose'; readonly command: A['command'] }
+  /** Stops resending a command. If `Ready.inFlight` has reported it, it may still be chosen. */
+  | { readonly type: 'withdraw'; readonly requestId: RequestId }
+  /** Starts a linearizable read, whose index will appear in `Ready.reads`. */
+  | { readonly type: 'read'; readonly id: RequestId }
+  | { readonly type: 'withdraw-read'; readonly id: RequestId }
+  /** All journal records up to and including `lsn` are on disk. */
+  | { readonly type: 'durable'; readonly lsn: Lsn }
+  /**
+   * The application has applied the log up to `slot`. The leader proposes at most ALPHA slots beyond this. To have diverging states
+   * detected, report every multiple of HASH_INTERVAL together with a hash of the state.
+   */
+  | { readonly type: 'applied'; readonly slot: Slot; readonly hash?: string }
+  /**
+   * This snapshot is on disk. The replica compacts its log and offers the snapshot to nodes that are far behind. Its next `writes`
+   * repeat the pending commands and observed votes, so that the journal below the snapshot can be deleted.
+   */
+  | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A> }
+  /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. */
+  | { readonly type: 'installed'; readonly start: LogStart }
+  /** Journals the commit index now instead of with the next vote, so that a restart without peers applies the log this far. */
+  | { readonly type: 'save-commit-index' }
+  /**
+   * The application's archive of applied entries is complete from `firstSlot` on; 1 is assumed until this is given. A member is
+   * removed only if a majority of the remaining ones has the whole history.
+   */
+  | { readonly type: 'history'; readonly firstSlot: Slot }
+  /** Forces a new generation with this node as its only member; see `recovery.ts`. The other fields go into the recovery entry. */
+  | ({ readonly type: 'recover' } & Omit<A['recovery'], Exclude<keyof Recovery, 'at'>>)
+  /** Commands are likely soon. If the cluster was idle, heartbeats return to their normal rate. */
+  | { readonly type: 'activity' }
+  /** The machine is about to sleep or has just woken up. The replica forgets which peers it reached, and so stops leading. */
+  | { readonly type: 'slept' }
+  /** While this is on, the replica only exchanges heartbeats. It is meant for a node that may be on the wrong side of a recovery. */
+  | { readonly type: 'suspend'; readonly on: boolean }
+  /** The node is shutting down. A leader finishes the slots in flight and then transfers leadership. */
+  | { readonly type: 'leave' };
+
+/**
+ * The work that a replica has for its driver, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent before
+ * the journal record that it names in `after` is on disk.
+ */
+export interface Ready<A extends App = App> {
+  /** Records to append to the journal, in this order. Report `durable` once they are synced. */
+  readonly writes: readonly WriteRequest<A>[];
+  readonly messages: readonly Envelope<A>[];
+  /** Committed entries, in order and without gaps. Apply them and report `applied`. There is no need to wait for `writes`. */
+  readonly committed: readonly Entry<A>[];
+  /** Confirmed reads. Each may be served once the slot `index` is applied. */
+  readonly reads: readonly { readonly id: RequestId; readonly index: Slot }[];
+  /** Commands that have just left this node or entered its log. From now on their clients must not be told that they failed. */
+  readonly inFlight: readonly RequestId[];
+  /** A snapshot from a peer. Write it to disk, restore the application from it, and report `installed`. */
+  readonly install: Snapshot<A> | null;
+  /** If this is set, the disk has lost votes. The node must stop, and may return only as a new incarnation. */
+  readonly amnesia: Amnesia | null;
+  /** If this is set, a majority has another state than this node, whose latest hash it is. The node must stop and discard its data. */
+  readonly divergence: StateHash | null;
+}
+
+export interface WriteRequest<A extends App = App> {
+  readonly lsn: Lsn;
+  readonly record: JournalRecord<A>;
+}
+
+export interface Envelope<A extends App = App> {
+  readonly to: KioskId;
+  readonly message: Message<A>;
+  /** The message may be sent once all records up to this one are on disk. With 0 it may be sent at once. */
+  readonly after: Lsn;
+}
+
+/** The evidence for lost votes: `peer` has seen this node vote in a higher ballot or slot than its disk knows of. */
+export interface Amnesia {
+  readonly peer: KioskId;
+  readonly observed: { readonly ballot: Ballot; readonly slot: Slot };
+  readonly stored: { readonly ballot: Ballot; readonly slot: Slot };
+}
+
+export interface StateHash {
+  readonly slot: Slot;
+  readonly hash: string;
+}

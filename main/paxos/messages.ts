@@ -1,0 +1,157 @@
+/**
+ * The messages between replicas. Each may be lost, duplicated, delayed or reordered; the transport only has to say who sent it.
+ *
+ * The two phases are those of Lamport, "Paxos Made Simple", extended to many slots as in van Renesse and Altinbuken, "Paxos Made
+ * Moderately Complex". Heartbeats follow Ng, Haridi and Carbone, "Omni-Paxos" (EuroSys 2023), section 5.
+ *
+ * A few keys on the wire are older than the terms in the code: `chosen` is a commit index, `hold` and `held` are the barrier and its
+ * acknowledgement, `founding` is the bootstrap entry, and `content` means that the sender has a healthy leader.
+ */
+import { z } from 'zod';
+import { ballotSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
+import { PAGE_ENTRIES_MAX } from './timing';
+import { type App, type AppSchemas, createValueSchema, type Entry, SNAPSHOT_PART_BYTES, type Value } from './values';
+
+/** Limits a snapshot to 2.4 GiB. */
+const SNAPSHOT_PARTS_MAX = 20_000;
+
+/** What a node reports about itself in every heartbeat. */
+const statusSchema = z.object({
+  /** The highest ballot that it has promised. */
+  promised: ballotSchema,
+  /** Whether it is the leader or a candidate in that ballot. */
+  claims: z.boolean(),
+  /** Whether it is the leader and accepts new commands. */
+  serves: z.boolean(),
+  /** Whether it reaches a majority of the members, counting itself ("quorum-connected" in Omni-Paxos). */
+  connected: z.boolean(),
+  /** Whether it has a healthy leader and therefore wants no election. */
+  content: z.boolean(),
+  /** How long the cluster has been idle, as far as this node knows. */
+  quietMs: z.int().min(0),
+  /** Its commit index. */
+  chosen: slotSchema,
+  applied: slotSchema,
+  /** The version of commands that its log may contain. */
+  version: z.int().min(0),
+  /** The first slot of the history that its application has archived. */
+  firstSlot: slotSchema,
+  /** Whether its disk is too slow for a leader. */
+  slow: z.boolean(),
+  /** Its wall clock, in milliseconds since 1970. */
+  clock: z.int().min(0),
+  /** Whether its wall clock is far from the cluster time. */
+  wrongClock: z.boolean(),
+  /** The nodes that it reaches. This is for display only. */
+  reaches: z.array(kioskIdSchema).max(255).optional(),
+  /** Its state hash at the last applied multiple of HASH_INTERVAL. */
+  hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
+});
+export type PeerStatus = z.infer<typeof statusSchema>;
+
+/**
+ * Returns the schema of all messages. The replica trusts its inputs, so the transport must validate what it receives.
+ * @param pageBytes the largest page of the log that a peer may request
+ */
+export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes: number) {
+  const value = createValueSchema(app);
+  const entries = z.array(z.strictObject({ slot: slotSchema, ballot: ballotSchema, value }));
+  return z.discriminatedUnion('t', [
+    /** Starts a heartbeat round. */
+    z.object({ t: z.literal('ping'), round: z.int().min(0), status: statusSchema }),
+    /** The response to a ping, which proves that the link works in both directions. */
+    z.object({ t: z.literal('pong'), round: z.int().min(0), status: statusSchema }),
+    /** Phase 1a, for all slots from `from` on. */
+    z.object({ t: z.literal('prepare'), ballot: ballotSchema, from: slotSchema }),
+    /**
+     * Phase 1b: the entries that the sender has accepted from `from` on. It omits those up to its commit index, which the candidate
+     * fetches as log pages. If the entries do not fit into one message, `more` is the slot at which the next Prepare should start.
+     */
+    z.object({ t: z.literal('promise'), ballot: ballotSchema, from: slotSchema, chosen: slotSchema, entries, more: slotSchema.optional() }),
+    /** Phase 2a, for one or more slots. It also carries the leader's commit index, which saves a Commit. */
+    z.object({
+      t: z.literal('accept'),
+      ballot: ballotSchema,
+      chosen: slotSchema,
+      entries: z.array(z.strictObject({ slot: slotSchema, value })).min(1),
+    }),
+    /** Phase 2b: the sender has accepted these slots and written them to disk. */
+    z.object({ t: z.literal('accepted'), ballot: ballotSchema, slots: z.array(slotSchema).min(1) }),
+    /** The sender refuses a Prepare or an Accept, because it has promised a higher ballot. */
+    z.object({ t: z.literal('reject'), ballot: ballotSchema, promised: ballotSchema }),
+    /** The leader of `ballot` announces its commit index. */
+    z.object({ t: z.literal('commit'), ballot: ballotSchema, chosen: slotSchema }),
+    /** The barrier before a new configuration: it asks a member to write a commit index of at least `slot` to disk. */
+    z.object({ t: z.literal('hold'), ballot: ballotSchema, slot: slotSchema }),
+    /** Acknowledges a barrier. */
+    z.object({ t: z.literal('held'), ballot: ballotSchema, slot: slotSchema }),
+    /** Requests about `bytes` bytes of committed entries, starting at `from`. */
+    z.object({ t: z.literal('log-request'), from: slotSchema, bytes: z.int().min(1).max(pageBytes) }),
+    /**
+     * Consecutive committed entries, with the sender's commit index and `LogId`. If the sender has compacted the requested slot, the
+     * page is empty and `base` is the last compacted slot; the receiver then has to fetch a snapshot.
+     */
+    z.object({
+      t: z.literal('log-page'),
+      entries,
+      chosen: slotSchema,
+      base: slotSchema.optional(),
+      generation: z.int().min(1),
+      recovery: z.string().max(80),
+    }),
+    /** Requests a chunk of one part of a snapshot, from byte offset `at`. Parts count from 0. Slot 0 means the newest snapshot. */
+    z.object({
+      t: z.literal('snapshot-request'),
+      slot: slotSchema,
+      part: z.int().min(0),
+      at: z.int().min(0),
+      bytes: z.int().min(1).max(SNAPSHOT_PART_BYTES),
+    }),
+    /** A chunk of a snapshot. It begins at byte offset `at` of a part that is `size` bytes long. */
+    z.object({
+      t: z.literal('snapshot-page'),
+      slot: slotSchema,
+      hash: z.string().max(64),
+      part: z.int().min(0),
+      parts: z.int().min(1).max(SNAPSHOT_PARTS_MAX),
+      kind: app.partKind,
+      size: z.int().min(1).max(SNAPSHOT_PART_BYTES),
+      at: z.int().min(0),
+      bytes: z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= SNAPSHOT_PART_BYTES),
+    }),
+    /** Commands on their way to the leader. `hops` counts the nodes that have relayed them. */
+    z.object({ t: z.literal('forward'), commands: z.array(app.command).min(1), hops: z.int().min(0).max(2) }),
+    /** Asks the leader for a read index. */
+    z.object({ t: z.literal('read'), id: app.requestId, hops: z.int().min(0).max(2) }),
+    /** The read may be served from the local state as soon as slot `index` is applied. */
+    z.object({ t: z.literal('read-index'), id: app.requestId, index: slotSchema }),
+    /** The sender has signed this bootstrap entry and written it to disk. */
+    z.object({ t: z.literal('sign'), founding: app.bootstrap }),
+    /** The leader asks the receiver to start an election at once, like TimeoutNow in Raft. */
+    z.object({ t: z.literal('hand-over'), ballot: ballotSchema, chosen: slotSchema }),
+  ]);
+}
+export type Message<A extends App = App> = z.infer<ReturnType<typeof createMessageSchema<A>>>;
+
+/** The message of one type, for example `MessageOf<'prepare'>`. */
+export type MessageOf<T extends Message['t']> = Extract<Message, { t: T }>;
+
+/** An allowance for the slot, the ballot and the punctuation around a value. */
+const ENVELOPE_BYTES = 160;
+
+/** Estimates the size of an entry as JSON. A non-ASCII character counts as one byte, although it may take three. */
+export function entryBytes(value: Value): number {
+  return value.kind === 'no-op' ? ENVELOPE_BYTES : ENVELOPE_BYTES + JSON.stringify(value).length;
+}
+
+/** Returns as many entries as fit into `bytesMax`, but at least one. `more` is the first entry that did not fit, or null. */
+export function page(entries: Iterable<Entry>, bytesMax: number): { entries: Entry[]; more: Entry | null } {
+  const taken: Entry[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    bytes += entryBytes(entry.value);
+    if (taken.length > 0 && (bytes > bytesMax || taken.length >= PAGE_ENTRIES_MAX)) return { entries: taken, more: entry };
+    taken.push(entry);
+  }
+  return { entries: taken, more: null };
+}

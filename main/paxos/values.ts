@@ -1,0 +1,181 @@
+/**
+ * What the log holds. A node's id is called `kiosk` throughout this package, because that is its key on disk and on the wire.
+ */
+import { z } from 'zod';
+import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
+
+/**
+ * The types that an application puts into the log. It extends this interface and passes it as the one type parameter of `Replica`.
+ * The replica reads only the fields that are declared in this file, and stores and sends all others unchanged. Everything except
+ * the bytes of a snapshot must survive a round trip through JSON.
+ */
+export interface App {
+  readonly command: Command | ChangeCommand;
+  readonly bootstrap: Founding;
+  readonly recovery: Recovery;
+  /** The labels that the application gives to the parts of its snapshots. */
+  readonly partKind: string;
+}
+
+/** A voter is one incarnation of a node. A node that loses its disk comes back as a new incarnation, which has cast no votes. */
+export interface Identity {
+  readonly kiosk: KioskId;
+  readonly incarnation: Incarnation;
+}
+
+/** A voting node. The replica does not use the name and the address; they are in the log so that nodes can find each other. */
+export interface Member extends Identity {
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+  /** When several nodes could become leader, the one with the highest priority goes first. */
+  readonly priority: number;
+}
+
+export type RequestId = string;
+
+/** The fields that every command has. The application adds its own. */
+export interface Command {
+  /** Names the operation. `change` is reserved for `ChangeCommand`. */
+  readonly op: string;
+  /**
+   * Identifies the request in the whole cluster. A command is resent until it is applied and may therefore be chosen more than once,
+   * so the application must give each id its effect only once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3).
+   */
+  readonly requestId: RequestId;
+  /** The node at which the client submitted the command. */
+  readonly kiosk: KioskId;
+  /**
+   * The leader drops a resent command that it has recently applied. A client that retries an id and wants it in the log again has to
+   * vary `issued` or `at`. They are meant for the slot and the time of submission, but are only compared.
+   */
+  readonly issued?: Slot | undefined;
+  readonly at?: number | undefined;
+}
+
+export type Change =
+  | { readonly kind: 'add'; readonly kiosk: KioskId }
+  | { readonly kind: 'remove'; readonly kiosk: KioskId }
+  /** Replaces a member that lost its data by its new incarnation. */
+  | { readonly kind: 'readmit'; readonly kiosk: KioskId }
+  /** Transfers leadership to a member. */
+  | { readonly kind: 'leader'; readonly kiosk: KioskId }
+  | { readonly kind: 'address'; readonly kiosk: KioskId; readonly host: string; readonly port: number };
+
+/** The one command that the replica interprets itself: a change of the members, of their addresses, or of the leader. */
+export interface ChangeCommand extends Command {
+  readonly op: 'change';
+  readonly change: Change;
+  /**
+   * Set by the leader if the command leaves the members as they are. It is then logged in a batch instead of a configuration entry.
+   * The values are `done` (a transfer of leadership, or the withdrawal of an addition), `already`, `change_pending`, `unknown_kiosk`,
+   * `not_allowed`, `withdrawn`, and whatever `ReplicaConfig.vetoRemoval` returns.
+   */
+  readonly outcome?: string | undefined;
+}
+
+export function isChange(command: Command): command is ChangeCommand {
+  return command.op === 'change';
+}
+
+/** The entry in slot 1, which names the initial members. All of them have signed it; see `bootstrap.ts`. */
+export interface Founding {
+  readonly kind: 'founding';
+  /** The id of the cluster. */
+  readonly uid: string;
+  readonly members: readonly Member[];
+  /** The version of commands at which the log starts. It is omitted for version 1. */
+  readonly version?: number | undefined;
+}
+
+/** Starts a new generation after a majority was lost for good. From the next slot on, the recovered node is the only member. */
+export interface Recovery {
+  readonly kind: 'recovery';
+  readonly generation: number;
+  readonly members: readonly Member[];
+  /** The time of the recovery, in milliseconds since 1970. */
+  readonly at: number;
+}
+
+/** Commands that share one slot, to be applied in order. A batch without commands only advances the log's time. */
+interface Batch<A extends App> {
+  readonly kind: 'batch';
+  /** The cluster time at which the leader proposed the batch, in milliseconds since 1970. */
+  readonly at: number;
+  readonly commands: readonly A['command'][];
+}
+
+/** A new list of members. If it is chosen in slot i, they decide the slots from i + ALPHA on. */
+export interface ConfigurationEntry<A extends App = App> {
+  readonly kind: 'configuration';
+  readonly command: Extract<A['command'], { op: 'change' }>;
+  readonly members: readonly Member[];
+}
+
+/** The contents of one slot. */
+export type Value<A extends App = App> =
+  | A['bootstrap']
+  | Batch<A>
+  | ConfigurationEntry<A>
+  | A['recovery']
+  /** All members support this version of commands, so it may be proposed from the next slot on. */
+  | { readonly kind: 'version'; readonly version: number }
+  /** Fills a gap in the log, so that the slots above it can be applied. */
+  | { readonly kind: 'no-op' };
+
+/** A value in its slot, with the ballot in which it was accepted or chosen. */
+export interface Entry<A extends App = App> {
+  readonly slot: Slot;
+  readonly ballot: Ballot;
+  readonly value: Value<A>;
+}
+
+export const NO_OP = { kind: 'no-op' } as const;
+
+/** The largest number of members in a configuration. */
+export const MEMBERS_MAX = 9;
+
+/** Returns the commands in a value, in the order in which they are applied. */
+export function commandsIn<A extends App = App>(value: Value<NoInfer<A>>): readonly A['command'][] {
+  if (value.kind === 'batch') return value.commands;
+  if (value.kind === 'configuration') return [value.command];
+  return [];
+}
+
+/** The application's state after a slot. It replaces the log up to that slot, on disk and for nodes that are far behind. */
+export interface Snapshot<A extends App = App> {
+  readonly slot: Slot;
+  /** The application's state hash at that slot. */
+  readonly hash: string;
+  readonly parts: readonly SnapshotPart<A>[];
+}
+
+export interface SnapshotPart<A extends App = App> {
+  readonly kind: A['partKind'];
+  /** From 1 to SNAPSHOT_PART_BYTES bytes. They must never be modified, because successive snapshots may share a part. */
+  readonly bytes: Uint8Array;
+}
+
+export const SNAPSHOT_PART_BYTES = 128 * 1024;
+
+/** The application's schemas for the types that it extends or restricts. Messages and journal records are validated with them. */
+export interface AppSchemas<A extends App> {
+  readonly requestId: z.ZodType<RequestId>;
+  readonly member: z.ZodType<Member>;
+  readonly command: z.ZodType<A['command']>;
+  readonly changeCommand: z.ZodType<ConfigurationEntry<A>['command']>;
+  readonly bootstrap: z.ZodType<A['bootstrap']> & z.core.$ZodTypeDiscriminable;
+  readonly recovery: z.ZodType<A['recovery']> & z.core.$ZodTypeDiscriminable;
+  readonly partKind: z.ZodType<A['partKind']>;
+}
+
+export function createValueSchema<A extends App>(app: AppSchemas<A>): z.ZodType<Value<A>> {
+  return z.discriminatedUnion('kind', [
+    app.bootstrap,
+    z.strictObject({ kind: z.literal('batch'), at: z.int().min(0), commands: z.array(app.command) }),
+    z.strictObject({ kind: z.literal('configuration'), command: app.changeCommand, members: z.array(app.member).min(1).max(MEMBERS_MAX) }),
+    app.recovery,
+    z.strictObject({ kind: z.literal('version'), version: z.int().min(1) }),
+    z.strictObject({ kind: z.literal('no-op') }),
+  ]) as z.ZodType<Value<A>>;
+}
