@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { AppliedEntry } from '../../main/log/appliedEntry';
-import type { Founding, Value } from '../../main/log/values';
+import type { Bootstrap, Value } from '../../main/log/values';
 import { highWaterMarkFolder } from '../../main/site/folders';
 import { loadSite } from '../../main/site/load';
 import { Store } from '../../main/storage';
@@ -28,7 +28,7 @@ export async function writeSeason(files: Site, kiosk: KioskId, slots: number): P
   const store = await Store.open({ folder: path.resolve(files.data(kiosk)), marksFolder: highWaterMarkFolder(), kiosk, uid });
   try {
     const { id: _, ...address } = self;
-    const founding: Founding = {
+    const founding: Bootstrap = {
       kind: 'founding',
       uid,
       locality: pickLocality(site.value),

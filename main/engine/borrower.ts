@@ -60,7 +60,7 @@ export class Borrower {
   /** @param hurry a client waits for the report */
   tick(hurry: boolean): void {
     const { replica, tickets, config, rules, now, tell } = this.deps;
-    this.ledSince = replica.selling ? (this.ledSince ?? now()) : null;
+    this.ledSince = replica.canPropose ? (this.ledSince ?? now()) : null;
     if (this.ledSince === null || this.asked !== null || tickets().commandsVersion < RESERVES_VERSION) return;
     if (!rules.maySettle(this.writer.ledger.length, this.writer.durable)) return;
     const contents = this.fromSiteFile() ?? this.next(hurry || now() - this.ledSince >= STEADY_MS);
@@ -68,7 +68,7 @@ export class Borrower {
     this.counter += 1;
     const { kiosk } = config.self;
     const requestId = `${OWN}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
-    this.asked = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.siteTime };
+    this.asked = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.clusterTime };
     tell({ type: 'propose', command: this.asked });
   }
 

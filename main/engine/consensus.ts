@@ -5,7 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import { canonicalJson } from '../../shared/hash';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { Founding, Shop } from '../log/values';
+import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
 import { cancelledBy } from '../tickets';
 
@@ -26,14 +26,14 @@ export function bootstrapWith(specs: readonly EventSpec[], locality: Locality): 
 }
 
 /** The state of the replica, as status responses and screens show it. */
-export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'waiting'> {
+export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'> {
   readonly role: Exclude<Role, 'faulty'>;
   /** What the kiosk waits for before it knows slot 1; null afterwards. */
-  readonly waiting: FoundingWait | null;
+  readonly bootstrap: FoundingWait | null;
 }
 
-export function describeReplica({ role, waiting, ...view }: ReplicaView<Shop>): EngineView {
-  return { ...view, role: role === 'bootstrapping' ? 'founding' : role, waiting: waiting && describeBootstrap(waiting) };
+export function describeReplica({ role, bootstrap, ...view }: ReplicaView<Shop>): EngineView {
+  return { ...view, role: role === 'bootstrapping' ? 'founding' : role, bootstrap: bootstrap && describeBootstrap(bootstrap) };
 }
 
 function describeBootstrap(status: BootstrapStatus<Shop>): FoundingWait {
@@ -53,7 +53,7 @@ function describeBootstrap(status: BootstrapStatus<Shop>): FoundingWait {
   }
 }
 
-function describeDifference(kiosk: KioskId, ours: Founding, theirs: Founding): LocalizedMessage {
+function describeDifference(kiosk: KioskId, ours: Bootstrap, theirs: Bootstrap): LocalizedMessage {
   if (canonicalJson(ours.events) !== canonicalJson(theirs.events)) return localized('founder_with_other_events', kiosk);
   if (canonicalJson(ours.locality) !== canonicalJson(theirs.locality)) return localized('founder_with_other_locality', kiosk);
   return localized('founder_with_other_list', kiosk);

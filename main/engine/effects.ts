@@ -14,8 +14,8 @@ import type { Identity, Input, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
 
 export interface EngineConfig
-  extends Pick<ReplicaConfig, 'self' | 'founders' | 'firstRound' | 'random' | 'foundingVersion'>,
-    Pick<Required<ReplicaConfig>, 'uid' | 'mayFound' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
+  extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
+    Pick<Required<ReplicaConfig>, 'uid' | 'mayBootstrap' | 'clock' | 'keptSlots' | 'pageBytes' | 'batchesInFlight' | 'supports'> {
   /** From the site file. These count only until the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly locality: Locality;

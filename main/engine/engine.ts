@@ -68,7 +68,7 @@ export class Engine {
         completeBootstrap: bootstrapWith(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
-        isAnswered: (command) => isAutomatic(command) || this.application.answer(command) !== null,
+        hasResult: (command) => isAutomatic(command) || this.application.answer(command) !== null,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
       },
@@ -133,12 +133,12 @@ export class Engine {
 
   /** The time that the site agrees on, in ms since 1970. */
   get siteTime(): number {
-    return this.replica.siteTime;
+    return this.replica.clusterTime;
   }
 
   /** Commands of this kiosk reach a serving leader. The view says so too, but this is cheap. */
   get selling(): boolean {
-    return this.replica.selling;
+    return this.replica.canPropose;
   }
 
   get electing(): boolean {
@@ -161,8 +161,8 @@ export class Engine {
   }
 
   /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
-  remembers(kiosk: KioskId): ReturnType<Replica['remembers']> {
-    return this.replica.remembers(kiosk);
+  remembers(kiosk: KioskId): ReturnType<Replica['observedVotes']> {
+    return this.replica.observedVotes(kiosk);
   }
 
   /** The slot from which a kiosk is excluded from the site; null if it is not. */

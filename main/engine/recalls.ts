@@ -84,7 +84,7 @@ export class Recalls {
     for (const [id, recall] of this.recalls) {
       // It may have been cancelled, or sold from this kiosk's own reserve.
       if (tickets().answer(recall.command) !== null || this.ledger.ofRequest(id) !== undefined) this.forget(id);
-      else if (replica.selling) this.retryIfDue(recall);
+      else if (replica.canPropose) this.retryIfDue(recall);
       // Without a leader nobody can settle, so that time does not count.
       else recall.startedAt = this.deps.now();
     }

@@ -8,7 +8,7 @@ import type { EngineRules } from './rules';
 export interface ReserveDeps {
   readonly config: EngineConfig;
   readonly rules: EngineRules;
-  readonly replica: Pick<Replica<Shop>, 'selling' | 'electing' | 'siteTime' | 'view' | 'isSending'>;
+  readonly replica: Pick<Replica<Shop>, 'canPropose' | 'electing' | 'clusterTime' | 'view' | 'isSending'>;
   readonly tickets: () => Tickets;
   readonly now: () => Millis;
   /** The replica gets this input before the current step ends. */

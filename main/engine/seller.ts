@@ -48,7 +48,7 @@ export class Seller {
   /** Buys are sold from the reserve. */
   get alone(): boolean {
     const { replica, config } = this.deps;
-    if (this.reserve === null || replica.selling) return false;
+    if (this.reserve === null || replica.canPropose) return false;
     return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && config.maySellOffline();
   }
 
@@ -94,9 +94,9 @@ export class Seller {
     const { replica, config, now } = this.deps;
     this.ledAt ??= now();
     if (this.ledger.length === 0) return;
-    if (replica.selling) {
+    if (replica.canPropose) {
       this.ledAt = now();
-      this.epoch = Math.abs(replica.siteTime - config.clock()) > CLOCK_OFF_MS ? replica.siteTime - now() : null;
+      this.epoch = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
     } else if (config.isFenced() && this.reserve !== null) {
       // Nobody would notice the loss of the fence's own file, but the ledger has a counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
@@ -111,7 +111,7 @@ export class Seller {
 
   private plan(command: BuyCommand): ReserveSale | Refused {
     const { replica, tickets, now } = this.deps;
-    const time = this.epoch === null ? replica.siteTime : Math.round(this.epoch + now());
+    const time = this.epoch === null ? replica.clusterTime : Math.round(this.epoch + now());
     return this.ledger.planSale(command, this.reserve!, Math.max(time, tickets().now));
   }
 
@@ -157,7 +157,7 @@ export class Seller {
     const made = command.op === 'cancel' ? this.ledger.ofRequest(command.target) : undefined;
     if (made === undefined) return null;
     const sale = this.deps.tickets().sales.reported(made);
-    return (sale === null ? !this.deps.replica.selling : sale.requestId !== made.requestId) ? made.sale : null;
+    return (sale === null ? !this.deps.replica.canPropose : sale.requestId !== made.requestId) ? made.sale : null;
   }
 
   /** The unreported sale that this command depends on; null for none. */

@@ -39,7 +39,7 @@ export class HistoryExchange {
     const { asked } = this;
     if (asked !== null) {
       if (!this.pace.isLate(this.deps.now() - asked.at, this.deps.responseMs(asked.kiosk))) return;
-      this.pace.failed();
+      this.pace.onTimeout();
     }
     this.ask();
   }
@@ -82,7 +82,7 @@ export class HistoryExchange {
 
   private async take(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
     const { kiosk, at } = this.asked!;
-    this.pace.arrived(this.deps.now() - at, this.deps.responseMs(kiosk));
+    this.pace.onArrival(this.deps.now() - at, this.deps.responseMs(kiosk));
     try {
       if (!(await this.history.take(message))) return;
     } catch (error) {

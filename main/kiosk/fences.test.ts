@@ -19,8 +19,8 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-async function start(chosen = 10) {
-  const log = { chosen, peers: [{ chosen }], isMember: true };
+async function start(commitIndex = 10) {
+  const log = { commitIndex, peers: [{ commitIndex }], isMember: true };
   const calls = { onSaved: vi.fn(), onFault: vi.fn() };
   const fences = new Fences(await readFences(folder), {
     progress: () => log,
@@ -61,12 +61,12 @@ it('a fence stays, without further writes, while one kiosk refuses this one and 
 it('a removal ends when the kiosk is a member again and has caught up, unless a power cut takes those entries', async () => {
   const { fences, log } = await start();
   fences.raise('removed', { removedFrom: 30 });
-  for (const step of [{}, { chosen: 35, isMember: false }, { chosen: 40, isMember: true, peers: [{ chosen: 42 }] }]) {
+  for (const step of [{}, { commitIndex: 35, isMember: false }, { commitIndex: 40, isMember: true, peers: [{ commitIndex: 42 }] }]) {
     Object.assign(log, step);
     fences.lift();
     expect(fences.isFenced).toBe(true);
   }
-  log.chosen = 42;
+  log.commitIndex = 42;
   // A kiosk that has missed the addition repeats the old news.
   fences.raise('removed', { removedFrom: 30 });
   await fences.flush();

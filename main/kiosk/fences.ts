@@ -4,8 +4,8 @@ import type { Fence, FenceKind, FencesByKind } from '../storage';
 import { FENCE_MS } from './timing';
 
 export interface FencesDeps {
-  /** The last chosen slot of this kiosk, and of each linked one. */
-  readonly progress: () => { readonly chosen: Slot; readonly peers: readonly { readonly chosen: Slot }[] };
+  /** The commit index of this kiosk, and of each linked one. */
+  readonly progress: () => { readonly commitIndex: Slot; readonly peers: readonly { readonly commitIndex: Slot }[] };
   /** Whether this kiosk is a member, according to its own log. */
   readonly isMember: () => boolean;
   /** Resolves once the fences are durable. */
@@ -75,18 +75,18 @@ export class Fences {
       if (fence.liftedAt !== undefined || !this.deps.isMember()) continue;
       const isRecent = performance.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MS;
       if (isRecent && !this.wasAddedAgain(fence)) continue;
-      const { chosen, peers } = this.deps.progress();
-      this.save(kind, { ...fence, liftedAt: Math.max(chosen, ...peers.map((peer) => peer.chosen)) });
+      const { commitIndex, peers } = this.deps.progress();
+      this.save(kind, { ...fence, liftedAt: Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex)) });
     }
   }
 
   /** A lifted fence still applies while the log is older than the lifting: during catch-up, or after a power cut. */
   private applies({ liftedAt }: Fence): boolean {
-    return liftedAt === undefined || this.deps.progress().chosen < liftedAt;
+    return liftedAt === undefined || this.deps.progress().commitIndex < liftedAt;
   }
 
   private wasAddedAgain({ removedFrom }: Fence): boolean {
-    return removedFrom !== undefined && this.deps.progress().chosen >= removedFrom && this.deps.isMember();
+    return removedFrom !== undefined && this.deps.progress().commitIndex >= removedFrom && this.deps.isMember();
   }
 
   private save(kind: FenceKind, fence: Fence): void {

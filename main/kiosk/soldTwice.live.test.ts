@@ -10,7 +10,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { LOCALITY } from '../../shared/testing/locality';
 import { skipBecause } from '../../shared/testing/skip';
 import type { JournalRecord } from '../log/journal';
-import type { Founding, Value } from '../log/values';
+import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL } from '../paxos';
 import { highWaterMarkFolder } from '../site/folders';
 import { Store } from '../storage';
@@ -54,7 +54,7 @@ async function foundApart(processes: Site, buyers: readonly string[]): Promise<v
     const { id: kiosk, ...address } = kiosks[index]!;
     return { kiosk, incarnation, ...address };
   });
-  const founding: Founding = { kind: 'founding', uid, locality: LOCALITY, members, events };
+  const founding: Bootstrap = { kind: 'founding', uid, locality: LOCALITY, members, events };
   const ballot = { round: 1, priority: 0, kiosk: 1, incarnation: members[0]!.incarnation };
   for (const [index, store] of stores.entries()) {
     const learned = Array.from({ length: HASH_INTERVAL }, (_, before): JournalRecord => {

@@ -34,7 +34,16 @@ it('a recovery is dated after the last sale, even if the wall clock is behind', 
 
 /** The guard of kiosk 1, which has just started with these fences and reaches nobody. */
 async function started(found: FencesByKind, members: readonly number[]) {
-  const view = { generation: 1, recovery: '', chosen: 5, peers: [], members, disputedBy: [] as number[], selling: false, diskMs: 0 };
+  const view = {
+    generation: 1,
+    recovery: '',
+    commitIndex: 5,
+    peers: [],
+    members,
+    disputedBy: [] as number[],
+    canPropose: false,
+    diskMs: 0,
+  };
   const fences = new Fences(found, {
     progress: () => view,
     isMember: () => true,

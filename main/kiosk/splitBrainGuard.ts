@@ -114,10 +114,10 @@ export class SplitBrainGuard {
     const { kiosk, dataFolder, engine, isRunning, holdBack, log } = this.deps;
     if (!isRunning()) return;
     const before = this.why;
-    const { disputedBy, selling, diskMs, members } = engine.view(performance.now());
-    if (selling) this.soldUntil = performance.now();
+    const { disputedBy, canPropose, diskMs, members } = engine.view(performance.now());
+    if (canPropose) this.soldUntil = performance.now();
     const other = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(this.own);
-    const successor = this.fence('newer_generation', selling ? null : this.otherLogs.successor(this.own));
+    const successor = this.fence('newer_generation', canPropose ? null : this.otherLogs.successor(this.own));
     this.why =
       this.fence('other_log', other) ??
       this.fence('states_differ', disputedBy.length > 0 ? localized('states_differ', kiosk, disputedBy) : null) ??

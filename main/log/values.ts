@@ -19,7 +19,7 @@ export const memberSchema = z.strictObject({
 });
 export type Member = paxos.Member;
 
-export const foundingSchema = z.strictObject({
+export const bootstrapSchema = z.strictObject({
   kind: z.literal('founding'),
   /** The uid of the site file. It tells the logs of two sites apart. */
   uid: z.string().max(64),
@@ -30,7 +30,7 @@ export const foundingSchema = z.strictObject({
   version: z.int().min(2).optional(),
 });
 /** Slot 1: the founders, the events, and the site's currency, time zone and place. All founders have signed it. */
-export type Founding = z.infer<typeof foundingSchema>;
+export type Bootstrap = z.infer<typeof bootstrapSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */
 const recoverySchema = z.strictObject({
@@ -50,7 +50,7 @@ export type SnapshotPartKind = (typeof SNAPSHOT_PART_KINDS)[number];
 /** The ticket shop, as an application of Paxos. */
 export interface Shop extends paxos.App {
   readonly command: Command;
-  readonly bootstrap: Founding;
+  readonly bootstrap: Bootstrap;
   readonly recovery: Recovery;
   readonly partKind: SnapshotPartKind;
 }
@@ -60,7 +60,7 @@ export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
   member: memberSchema,
   command: commandSchema,
   changeCommand: change.command,
-  bootstrap: foundingSchema,
+  bootstrap: bootstrapSchema,
   recovery: recoverySchema,
   partKind: z.enum(SNAPSHOT_PART_KINDS),
 };

@@ -3,19 +3,19 @@ import { ZERO_BALLOT } from '../../shared/ballot';
 import { Acceptor } from './acceptor';
 import { withDefaults } from './config';
 import { Core } from './core';
-import { ballot, batch, founding, member } from './fixtures';
+import { ballot, batch, bootstrap, member } from './fixtures';
 import { type JournalRecord, restore } from './journal';
 import { RULES } from './rules';
 
 /** Kiosk 2 sends all messages, in this ballot. */
 const BALLOT = ballot(5, 2);
-const FOUNDED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: founding(1, 2, 3) };
+const FOUNDED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) };
 const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
 /** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
   const read = (more: readonly JournalRecord[]) => restore([FOUNDED, ...records, ...more], null, ZERO_BALLOT);
-  const core = new Core(withDefaults({ self: member(1), founders: [], firstRound: 0, random: () => 0 }), RULES, read([]));
+  const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, read([]));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
   const written = writes.map(({ record }) => record);
@@ -62,10 +62,10 @@ it('a late Accept gets no vote for a slot that was chosen in a higher ballot', (
 
 it('a Hold is confirmed only for a chosen slot, and after that fact is written', () => {
   const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
-  const hold = (acceptor: Acceptor) => acceptor.onHold(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
+  const hold = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
   expect(run([accepted], hold).messages).toEqual([]);
   const chosenInMemory = run([LEARNED], (acceptor, core) => {
-    core.chosenHeld = 1;
+    core.savedCommitIndex = 1;
     hold(acceptor);
   });
   expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, after: 1 }] });

@@ -4,7 +4,7 @@ import type { Core } from './core';
 import type { Election } from './election';
 import type { StateHash } from './io';
 import type { PeerStatus } from './messages';
-import { CONTRADICTION_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
+import { DIVERGENCE_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
 import type { Identity } from './values';
 
 /** Own hashes are kept for this many multiples of HASH_INTERVAL. */
@@ -17,7 +17,7 @@ export type Verdict =
   /** No side has a majority yet: nothing is decided until more members are heard. */
   | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
 
-interface Opinion {
+interface PeerHash {
   readonly kiosk: KioskId;
   readonly slot: Slot;
   readonly hash: string;
@@ -25,19 +25,19 @@ interface Opinion {
 }
 
 /** Kiosks compare the chained hash of their state at multiples of HASH_INTERVAL. */
-export class Agreement {
+export class DivergenceCheck {
   private readonly own = new Map<Slot, string>();
-  private readonly opinions = new Map<VoterKey, Opinion>();
+  private readonly peerHashes = new Map<VoterKey, PeerHash>();
   /** A peer has a different state. Cached, because `verdict` runs after every input. */
-  private contradicted = false;
-  private contradictedAt: number | null = null;
+  private hasMismatch = false;
+  private mismatchSince: number | null = null;
 
   constructor(
     private readonly core: Core,
     private readonly election: Election,
   ) {}
 
-  applied(slot: Slot, hash: string): void {
+  onApplied(slot: Slot, hash: string): void {
     if (slot % HASH_INTERVAL !== 0) return;
     this.own.set(slot, hash);
     this.election.setHash(slot, hash);
@@ -49,41 +49,41 @@ export class Agreement {
     const { slot, hash } = status.hash;
     const mine = this.own.get(slot);
     if (mine === undefined) return;
-    this.opinions.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: mine === hash });
+    this.peerHashes.set(voterKey(from), { kiosk: from.kiosk, slot, hash, agrees: mine === hash });
     this.compare();
   }
 
   onDisconnected(identity: Identity): void {
-    this.opinions.delete(voterKey(identity));
+    this.peerHashes.delete(voterKey(identity));
     this.compare();
   }
 
   private compare(): void {
-    this.contradicted = [...this.opinions.values()].some(({ agrees }) => !agrees);
+    this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
   }
 
   /** Null if this kiosk may continue. */
   verdict(): Verdict | null {
-    if (!this.contradicted) {
-      this.contradictedAt = null;
+    if (!this.hasMismatch) {
+      this.mismatchSince = null;
       return null;
     }
     const { voters, rules, config, now } = this.core;
     const agreeing = new Set<VoterKey>([voterKey(config.self)]);
     const differing = new Map<string, Set<VoterKey>>();
     // A member that has not applied this slot yet has no say.
-    const from = Math.min(...[...this.opinions.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
-    for (const [voter, { slot, hash, agrees }] of this.opinions) {
+    const from = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
+    for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
       const state = `${slot} ${hash}`;
       if (!agrees) differing.set(state, (differing.get(state) ?? new Set()).add(voter));
       else if (slot >= from) agreeing.add(voter);
     }
     for (const side of differing.values())
       if (rules.quorum(voters, side)) return { kind: 'wrong', own: this.election.hash ?? { slot: 0, hash: 'none' } };
-    const by = voters.filter((member) => this.opinions.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
+    const by = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
     if (rules.quorum(voters, agreeing) || by.length === 0 || !isMember(voters, config.self)) return null;
-    this.contradictedAt ??= now;
+    this.mismatchSince ??= now;
     // Give the others a few rounds to report their hashes.
-    return now - this.contradictedAt < CONTRADICTION_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
+    return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
   }
 }

@@ -4,7 +4,7 @@ import type { Election } from './election';
 import { type MessageOf, page } from './messages';
 import { Pace } from './pace';
 import type { Progress, SnapshotExchange } from './snapshots';
-import { BEHIND_SLOTS, HEARTBEAT_MS, type Millis } from './timing';
+import { HEARTBEAT_MS, type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
@@ -12,10 +12,10 @@ import type { Identity } from './values';
  * entries, from any kiosk, for all others.
  */
 export class CatchUp {
-  private asked: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
+  private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
   private readonly pace: Pace;
   private checkedAt: Millis = Number.NEGATIVE_INFINITY;
-  private chosenThen: Slot = 0;
+  private commitIndexAtCheck: Slot = 0;
 
   constructor(
     private readonly core: Core,
@@ -29,65 +29,65 @@ export class CatchUp {
    * The leader of `ballot` says that everything up to `chosen` is chosen. Requests the entries that this kiosk lacks or holds in
    * another ballot.
    */
-  onCommit(from: Identity, ballot: Ballot, chosen: Slot): void {
+  onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
     const { log } = this.core;
-    if (this.core.frozen) return;
-    while (log.chosen < chosen) {
-      const next = log.get(log.chosen + 1);
+    if (this.core.installing) return;
+    while (log.commitIndex < commitIndex) {
+      const next = log.get(log.commitIndex + 1);
       if (next === undefined || !this.core.rules.commitCounts(next.ballot, ballot)) break;
-      log.choose(log.chosen + 1);
+      log.choose(log.commitIndex + 1);
     }
-    if (log.chosen < chosen) this.ask(from.kiosk);
+    if (log.commitIndex < commitIndex) this.requestPage(from.kiosk);
   }
 
   /** Requests entries from a kiosk that knows more of them, unless an answer is on its way. */
-  ask(kiosk: KioskId): void {
-    const { asked, core } = this;
+  requestPage(kiosk: KioskId): void {
+    const { request: asked, core } = this;
     if (this.snapshots.busy) return;
     if (asked !== null) {
       if (!this.pace.isLate(core.now - asked.at, this.election.responseMs(asked.kiosk))) return;
-      this.pace.failed();
+      this.pace.onTimeout();
     }
-    this.asked = { kiosk, at: core.now };
-    core.out.send(kiosk, { t: 'log-request', from: core.log.chosen + 1, bytes: this.pace.bytes });
+    this.request = { kiosk, at: core.now };
+    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.pace.bytes });
   }
 
   onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
-    if (start > log.chosen || start < 1) return;
+    if (start > log.commitIndex || start < 1) return;
     if (start <= log.base) {
-      this.core.out.send(from.kiosk, { t: 'log-page', entries: [], chosen: log.chosen, base: log.base, ...this.core.logId });
+      this.core.out.send(from.kiosk, { t: 'log-page', entries: [], chosen: log.commitIndex, base: log.base, ...this.core.logId });
       return;
     }
-    const { entries } = page(log.range(start, log.chosen), Math.min(bytes, this.core.config.pageBytes));
-    this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.chosen, ...this.core.logId });
+    const { entries } = page(log.range(start, log.commitIndex), Math.min(bytes, this.core.config.pageBytes));
+    this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.commitIndex, ...this.core.logId });
   }
 
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
-    if (core.frozen || !this.isOfThisLog(message)) return;
-    if (this.asked?.kiosk === from.kiosk) this.pace.arrived(core.now - this.asked.at, this.election.responseMs(from.kiosk));
-    if (message.base !== undefined && message.base > core.log.chosen) {
-      this.asked = null;
+    if (core.installing || !this.isOfThisLog(message)) return;
+    if (this.request?.kiosk === from.kiosk) this.pace.onArrival(core.now - this.request.at, this.election.responseMs(from.kiosk));
+    if (message.base !== undefined && message.base > core.log.commitIndex) {
+      this.request = null;
       this.snapshots.start(from.kiosk);
       return;
     }
-    const before = core.log.chosen;
+    const before = core.log.commitIndex;
     for (const { slot, ballot, value } of message.entries) {
-      if (slot !== core.log.chosen + 1) continue;
+      if (slot !== core.log.commitIndex + 1) continue;
       // The founding of another site. Kiosks of different sites should never link.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
-      const held = core.log.get(slot);
-      if (held === undefined || !sameBallot(held.ballot, ballot)) {
-        core.log.hold(slot, ballot, value);
+      const stored = core.log.get(slot);
+      if (stored === undefined || !sameBallot(stored.ballot, ballot)) {
+        core.log.put(slot, ballot, value);
         core.write({ t: 'learn', slot, ballot, value });
       }
       core.log.choose(slot);
     }
     // A duplicate or late page: the next request is already on its way.
-    if (core.log.chosen === before) return;
-    this.asked = null;
-    if (message.chosen > core.log.chosen) this.ask(from.kiosk);
+    if (core.log.commitIndex === before) return;
+    this.request = null;
+    if (message.chosen > core.log.commitIndex) this.requestPage(from.kiosk);
   }
 
   /**
@@ -96,42 +96,42 @@ export class CatchUp {
    */
   private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
-    if (!core.founded && !this.snapshots.busy) core.follow({ generation, recovery });
+    if (!core.bootstrapped && !this.snapshots.busy) core.follow({ generation, recovery });
     const log = core.learnedLog;
     return log.generation === generation && log.recovery === recovery;
   }
 
   /** How many slots this kiosk is behind the leader; 0 if so few that it can sell meanwhile. */
   get lag(): number {
-    const missing = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.chosen;
-    return missing > BEHIND_SLOTS ? missing : 0;
+    const missing = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
+    return missing > PROPOSE_LAG_SLOTS ? missing : 0;
   }
 
   /** Progress in parts of a snapshot or slots of the log; null unless far behind. */
   get progress(): Progress | null {
     const { lag } = this;
-    const { chosen } = this.core.log;
-    return this.snapshots.progress ?? (lag === 0 ? null : { have: chosen, of: chosen + lag });
+    const { commitIndex } = this.core.log;
+    return this.snapshots.progress ?? (lag === 0 ? null : { have: commitIndex, of: commitIndex + lag });
   }
 
   onDisconnected(kiosk: KioskId): void {
-    if (this.asked?.kiosk === kiosk) this.asked = null;
+    if (this.request?.kiosk === kiosk) this.request = null;
   }
 
   /** Once per heartbeat: if this kiosk is behind and made no progress, it asks a peer again. */
   tick(): void {
     const { core } = this;
     if (core.now - this.checkedAt < HEARTBEAT_MS) return;
-    const stalled = core.log.chosen === this.chosenThen;
+    const stalled = core.log.commitIndex === this.commitIndexAtCheck;
     this.checkedAt = core.now;
-    this.chosenThen = core.log.chosen;
+    this.commitIndexAtCheck = core.log.commitIndex;
     if (!stalled) return;
     const ahead = this.election
       .all()
-      .filter(({ status }) => status !== null && status.chosen > core.log.chosen)
+      .filter(({ status }) => status !== null && status.chosen > core.log.commitIndex)
       .sort((a, b) => b.status!.chosen - a.status!.chosen);
     // Prefer a peer other than the one that did not answer.
-    const best = ahead.find(({ peer }) => peer.kiosk !== this.asked?.kiosk) ?? ahead[0];
-    if (best !== undefined) this.ask(best.peer.kiosk);
+    const best = ahead.find(({ peer }) => peer.kiosk !== this.request?.kiosk) ?? ahead[0];
+    if (best !== undefined) this.requestPage(best.peer.kiosk);
   }
 }

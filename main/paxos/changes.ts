@@ -3,7 +3,7 @@ import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { Leadership } from './leadership';
-import { CLOSE_SLOTS, FORWARD_RETRY_MS } from './timing';
+import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS } from './timing';
 import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
 /** Additions that wait at other kiosks reach a new leader within this time. */
@@ -13,7 +13,7 @@ const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
 /** The membership commands that wait at the leader. */
-export interface WaitingChanges {
+export interface ChangeQueue {
   /** Waiting additions of this kiosk. */
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[];
   /** A cancel of this request is proposed and not yet applied. */
@@ -25,16 +25,16 @@ export function planChange(
   core: Core,
   election: Election,
   leadership: Leadership,
-  waiting: WaitingChanges,
+  waiting: ChangeQueue,
   command: ChangeCommand,
 ): Plan | null {
   const newest = core.log.configurations.newest;
   if (newest === null || waiting.isBeingCancelled(command.requestId)) return null;
   const { members } = newest;
   const pending = !core.rules.mayChange(leadership.changePending);
-  const settled = (outcome: string): Plan => [{ ...command, outcome }];
+  const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
   // The log will repeat the first answer to this id, so the members must not change again.
-  if (core.config.isAnswered(command)) return settled('already');
+  if (core.config.hasResult(command)) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ kiosk }) => kiosk === change.kiosk);
   switch (change.kind) {
@@ -43,45 +43,45 @@ export function planChange(
         if (pending) return null;
         const neighbour = election.neighbour(change.kiosk);
         const lost = neighbour !== undefined && !sameIdentity(neighbour.peer, member);
-        return settled(lost ? 'not_allowed' : 'already');
+        return withOutcome(lost ? 'not_allowed' : 'already');
       }
-      if (members.length >= MEMBERS_MAX) return settled('not_allowed');
-      const newcomer = newcomerFor(core, election, change.kiosk);
+      if (members.length >= MEMBERS_MAX) return withOutcome('not_allowed');
+      const newcomer = findReadyNode(core, election, change.kiosk);
       return pending || newcomer === null ? null : configuration(command, [...members, newcomer]);
     }
     case 'remove': {
-      if (member === undefined) return withdrawal(core, leadership, waiting, command);
-      if (pending) return settled('change_pending');
-      if (members.length === 1) return settled('not_allowed');
+      if (member === undefined) return planWithdrawal(core, leadership, waiting, command);
+      if (pending) return withOutcome('change_pending');
+      if (members.length === 1) return withOutcome('not_allowed');
       const staying = members.filter((other) => other !== member);
-      if (!historyIsKept(core, election, staying)) return null;
+      if (!keepsHistory(core, election, staying)) return null;
       const veto = core.config.vetoRemoval(command);
-      return veto === null ? configuration(command, staying) : settled(veto);
+      return veto === null ? configuration(command, staying) : withOutcome(veto);
     }
     case 'readmit': {
-      if (member === undefined) return settled('unknown_kiosk');
-      const newcomer = newcomerFor(core, election, change.kiosk);
-      if (newcomer !== null && newcomer.incarnation === member.incarnation) return settled('already');
-      if (pending || newcomer === null) return member.kiosk === core.config.self.kiosk ? settled('already') : null;
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      const newcomer = findReadyNode(core, election, change.kiosk);
+      if (newcomer !== null && newcomer.incarnation === member.incarnation) return withOutcome('already');
+      if (pending || newcomer === null) return member.kiosk === core.config.self.kiosk ? withOutcome('already') : null;
       return configuration(command, [...members.filter((other) => other !== member), newcomer]);
     }
     case 'leader': {
-      if (member === undefined) return settled('unknown_kiosk');
-      if (sameIdentity(member, core.config.self)) return settled('already');
-      if (pending) return settled('change_pending');
-      return newcomerFor(core, election, change.kiosk) === null ? settled('not_allowed') : settled('done');
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      if (sameIdentity(member, core.config.self)) return withOutcome('already');
+      if (pending) return withOutcome('change_pending');
+      return findReadyNode(core, election, change.kiosk) === null ? withOutcome('not_allowed') : withOutcome('done');
     }
     case 'address': {
-      if (member === undefined) return settled('unknown_kiosk');
-      if (member.host === change.host && member.port === change.port) return settled('already');
-      if (pending) return settled('change_pending');
+      if (member === undefined) return withOutcome('unknown_kiosk');
+      if (member.host === change.host && member.port === change.port) return withOutcome('already');
+      if (pending) return withOutcome('change_pending');
       return configuration(command, [...members.filter((other) => other !== member), { ...member, host: change.host, port: change.port }]);
     }
   }
 }
 
 /** Removing a kiosk that is not a member cancels its waiting additions, wherever they were requested. */
-function withdrawal(core: Core, leadership: Leadership, waiting: WaitingChanges, command: ChangeCommand): Plan | null {
+function planWithdrawal(core: Core, leadership: Leadership, waiting: ChangeQueue, command: ChangeCommand): Plan | null {
   const additions = waiting.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
   const outcome = additions.length === 0 ? 'unknown_kiosk' : 'done';
@@ -89,18 +89,18 @@ function withdrawal(core: Core, leadership: Leadership, waiting: WaitingChanges,
 }
 
 /** The kiosk as a member, if it is linked and nearly up to date. Otherwise null, so that a dead or slow newcomer never stops sales. */
-function newcomerFor(core: Core, election: Election, wanted: KioskId): Member | null {
+function findReadyNode(core: Core, election: Election, wanted: KioskId): Member | null {
   const neighbour = election.neighbour(wanted);
   if (neighbour?.status == null || !election.reaches(neighbour)) return null;
   // A kiosk stops at a command that it doesn't know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
-  if (neighbour.status.chosen + CLOSE_SLOTS < core.log.chosen || neighbour.status.chosen === 0) return null;
+  if (neighbour.status.chosen + JOIN_LAG_SLOTS < core.log.commitIndex || neighbour.status.chosen === 0) return null;
   const { kiosk, incarnation, name, host, port, priority } = neighbour.peer;
   return { kiosk, incarnation, name, host, port, priority };
 }
 
 /** Nobody may leave before a majority of the remaining members has the whole history. */
-function historyIsKept(core: Core, election: Election, staying: readonly Member[]): boolean {
+function keepsHistory(core: Core, election: Election, staying: readonly Member[]): boolean {
   const whole = staying.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;
     return election.linked(member)?.status?.firstSlot === 1;

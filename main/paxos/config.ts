@@ -1,13 +1,13 @@
 import type { KioskId } from '../../shared/ballot';
 import { ALPHA } from './timing';
-import type { App, ConfigurationEntry, Founding, Member, RequestId } from './values';
+import type { App, Bootstrap, ConfigurationEntry, Member, RequestId } from './values';
 
 /** The parameters of a replica. Its callbacks are called synchronously from `step` and `take`, and must not call the replica. */
 export interface ReplicaConfig<A extends App = App> {
   /** This node, as it would appear in a configuration. */
   readonly self: Member;
   /** The nodes that bootstrap the cluster. The list must be the same at all of them. It is ignored once slot 1 is known. */
-  readonly founders: readonly KioskId[];
+  readonly initialMembers: readonly KioskId[];
   /**
    * Heartbeat rounds are numbered from here. The numbers must differ from those of every earlier run of this node. Otherwise a late
    * response to an earlier run could confirm a read, which would then be stale.
@@ -19,7 +19,7 @@ export interface ReplicaConfig<A extends App = App> {
   /** The id of the cluster. A node never learns a log with another id. The default is the empty string. */
   readonly uid?: string;
   /** Must be false if this node has lost its data: it may then join the cluster, but not bootstrap it again. The default is true. */
-  readonly mayFound?: boolean;
+  readonly mayBootstrap?: boolean;
   /** Returns the wall clock in milliseconds since 1970. It may be wrong and may jump. By default it stands still at 0. */
   readonly clock?: () => number;
 
@@ -36,19 +36,19 @@ export interface ReplicaConfig<A extends App = App> {
   /** The newest version of commands that this node can apply. The default is 1. */
   readonly supports?: number;
   /** The version at which a new cluster starts, provided that all initial members support it. The default is 1. */
-  readonly foundingVersion?: number;
+  readonly bootstrapVersion?: number;
   /** Returns the version in the last `version` or bootstrap entry that the application has applied. The default is 1. */
   readonly logVersion?: () => number;
 
   /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. By default there is none. */
-  readonly completeBootstrap?: (entry: Founding) => A['bootstrap'];
+  readonly completeBootstrap?: (entry: Bootstrap) => A['bootstrap'];
   /**
    * Returns the time, in milliseconds since 1970, at which the application's state changes by itself, or null. If no other batch is
    * in flight then, the leader proposes an empty one, so that all nodes see the time pass at the same slot. By default there is none.
    */
   readonly deadline?: () => number | null;
   /** Reports whether the application already has a result for a command, which then is no longer pending. The default is false. */
-  readonly isAnswered?: (command: A['command']) => boolean;
+  readonly hasResult?: (command: A['command']) => boolean;
   /**
    * Returns the id of the request that a command cancels, or null, which is the default. A cancelling command is journaled as soon as
    * it is proposed, and is sent again after a restart.
@@ -71,17 +71,17 @@ export interface ReplicaConfig<A extends App = App> {
 export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
   return {
     uid: '',
-    mayFound: true,
+    mayBootstrap: true,
     clock: () => 0,
     keptSlots: 512,
     pageBytes: 256 * 1024,
     batchesInFlight: ALPHA,
     supports: 1,
-    foundingVersion: 1,
+    bootstrapVersion: 1,
     logVersion: () => 1,
     completeBootstrap: (entry) => entry,
     deadline: () => null,
-    isAnswered: () => false,
+    hasResult: () => false,
     cancels: () => null,
     vetoRemoval: () => null,
     notifiesOriginOnly: () => false,

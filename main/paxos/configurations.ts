@@ -88,7 +88,7 @@ export interface Configuration extends LogId {
 export class Configurations {
   private list: Configuration[] = [];
 
-  /** The configuration that governs a slot; null before the founding. */
+  /** The configuration that governs a slot; null before the bootstrap. */
   governing(slot: Slot): Configuration | null {
     for (let index = this.list.length - 1; index >= 0; index -= 1) {
       const configuration = this.list[index]!;
@@ -101,7 +101,7 @@ export class Configurations {
     return this.list.at(-1) ?? null;
   }
 
-  /** The site's generation; 0 before the founding is known here. */
+  /** The site's generation; 0 before the bootstrap is known here. */
   get generation(): number {
     return this.newest?.generation ?? 0;
   }
@@ -118,15 +118,15 @@ export class Configurations {
   }
 
   /** Adds the configuration of an entry that the chosen mark has reached. */
-  learn({ slot, kind, members, generation }: MembershipEntry): void {
+  add({ slot, kind, members, generation }: MembershipEntry): void {
     const before = this.newest;
     const from = governsFrom({ slot, kind });
     if (kind === 'founding') {
-      invariant(slot === 1 && before === null, `a founding in slot ${slot}: only slot 1 may hold one`);
+      invariant(slot === 1 && before === null, `a bootstrap entry in slot ${slot}: only slot 1 may hold one`);
       this.list.push({ slot, from, members, generation, recovery: '' });
       return;
     }
-    invariant(before !== null && before.slot < slot, `a ${kind} in slot ${slot} before the founding, or out of turn`);
+    invariant(before !== null && before.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
     if (kind === 'recovery') {
       invariant(generation === before.generation + 1, `slot ${slot} begins generation ${generation} after ${before.generation}`);
       // A pending configuration is void: its members are lost.
@@ -141,7 +141,7 @@ export class Configurations {
   /** Replaces everything with a snapshot's configurations. */
   replace(entries: readonly MembershipEntry[]): void {
     this.list = [];
-    for (const entry of entries) this.learn(entry);
+    for (const entry of entries) this.add(entry);
   }
 
   /**

@@ -8,7 +8,7 @@ import { Outbox } from './outbox';
 import { PeerMemory } from './peerMemory';
 import type { Rules } from './rules';
 import { type Millis, SLOW_DISK_MS } from './timing';
-import type { Command, Founding, Member, RequestId } from './values';
+import type { Bootstrap, Command, Member, RequestId } from './values';
 
 /** State shared by the parts of a replica. `promised` never falls, in memory or on disk; applied <= log.chosen. */
 export class Core {
@@ -19,28 +19,28 @@ export class Core {
   now: Millis = 0;
   /** The application has applied the log up to here. */
   applied: Slot = 0;
-  signed: Founding | null;
+  signed: Bootstrap | null;
   /** This kiosk is shutting down: it must not lead again. */
   leaving = false;
   /** The site has another log, which may be the right one. */
-  hasOtherLog = false;
+  suspendedByApp = false;
   /** Members whose state differs, while it is unclear who is right. */
   disputedBy: readonly KioskId[] = [];
   /** The journal says that everything up to here is chosen and held. */
-  chosenHeld: Slot;
+  savedCommitIndex: Slot;
   /** Unanswered commands of this kiosk's clients that have left the kiosk; kept over a restart. */
   readonly pending: Map<RequestId, Command>;
   /** Sales that this kiosk proposed as leader and never answered, because it lost its majority first. */
-  readonly unanswered: Set<RequestId>;
+  readonly unacknowledged: Set<RequestId>;
   readonly peers: PeerMemory;
   /** This kiosk has the history from this slot on; 1 means all of it. */
   firstSlot: Slot = 1;
   /** A snapshot is replacing the log: nothing may be chosen meanwhile. */
-  frozen = false;
+  installing = false;
   /** The log of the first page that this kiosk got; null before that. */
   private followed: LogId | null;
   /** What was on disk when this run began. */
-  readonly found: { readonly ballot: Ballot; readonly slot: Slot };
+  readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
   /** Highest slot that this run has voted in. */
   lastVoted: Slot = 0;
   private highestPromise: Ballot;
@@ -55,11 +55,11 @@ export class Core {
     this.signed = durable.signed;
     this.highestPromise = durable.promised;
     this.highestRound = durable.promised.round;
-    this.chosenHeld = durable.chosenHeld;
+    this.savedCommitIndex = durable.savedCommitIndex;
     this.applied = durable.log.base;
-    this.found = { ballot: durable.promised, slot: durable.log.last };
+    this.atStartup = { ballot: durable.promised, slot: durable.log.last };
     this.pending = durable.pending;
-    this.unanswered = new Set(durable.pending.keys());
+    this.unacknowledged = new Set(durable.pending.keys());
     this.peers = new PeerMemory(durable.peers);
     this.followed = durable.followed;
   }
@@ -74,17 +74,17 @@ export class Core {
 
   /** Promises a ballot. The promise is durable before any message tells of it. */
   promise(ballot: Ballot): void {
-    this.raise(ballot);
+    this.raisePromise(ballot);
     this.write({ t: 'promise', ballot });
   }
 
   /** The promise that an acceptance of this ballot implies. */
-  raise(ballot: Ballot): void {
+  raisePromise(ballot: Ballot): void {
     if (compareBallots(ballot, this.highestPromise) > 0) this.highestPromise = ballot;
-    this.sawRound(ballot);
+    this.observeRound(ballot);
   }
 
-  sawRound(ballot: Ballot): void {
+  observeRound(ballot: Ballot): void {
     if (ballot.round > this.highestRound) this.highestRound = ballot.round;
   }
 
@@ -94,13 +94,13 @@ export class Core {
   }
 
   /** Slot 1 is known here. Nobody votes before that. */
-  get founded(): boolean {
-    return this.log.chosen > 0;
+  get bootstrapped(): boolean {
+    return this.log.commitIndex > 0;
   }
 
   /** The log that this kiosk has. Generation 0 means none. */
   get logId(): LogId {
-    return this.founded ? this.learnedLog : { generation: 0, recovery: '' };
+    return this.bootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
   }
 
   /** The log that this kiosk learns. It may not have reached the recovery that began it. */
@@ -117,8 +117,8 @@ export class Core {
   }
 
   /** This kiosk's log may be wrong: it doesn't vote, and sends nobody its entries. */
-  get holdsBack(): boolean {
-    return this.hasOtherLog || this.disputedBy.length > 0;
+  get suspended(): boolean {
+    return this.suspendedByApp || this.disputedBy.length > 0;
   }
 
   /** The members that decide a slot; none before the founding. */
@@ -128,7 +128,7 @@ export class Core {
 
   /** The members that decide the next open slot. */
   get voters(): readonly Member[] {
-    return this.electorate(this.log.chosen + 1);
+    return this.electorate(this.log.commitIndex + 1);
   }
 
   get isVoter(): boolean {
@@ -136,8 +136,8 @@ export class Core {
   }
 
   /** The disk is too slow for a leader. */
-  get slow(): boolean {
-    return this.out.waitingFor(this.now) > SLOW_DISK_MS;
+  get hasSlowDisk(): boolean {
+    return this.out.diskDelayMs(this.now) > SLOW_DISK_MS;
   }
 
   /** This incarnation was a member and no longer is. */
@@ -146,7 +146,7 @@ export class Core {
   }
 
   get removedFrom(): Slot | null {
-    return this.founded && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
+    return this.bootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
   }
 
   /** The newest configuration has this kiosk in another incarnation: it lost its data, and does not vote. */

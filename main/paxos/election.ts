@@ -1,24 +1,24 @@
 import { type Ballot, compareBallots, type KioskId, sameBallot } from '../../shared/ballot';
+import { ClusterTime } from './clusterTime';
 import { sameIdentity, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Peer } from './io';
 import type { PeerStatus } from './messages';
 import { RoundTrip } from './roundTrip';
-import { SiteTime } from './siteTime';
 import {
   BACK_OFF_MAX_MS,
   BACK_OFF_MS,
   DEFER_MS,
-  GRACES_MAX,
+  EXTENSIONS_MAX,
   HASH_INTERVAL,
   HEARTBEAT_MS,
+  IDLE_AFTER_MS,
+  IDLE_HEARTBEAT_MS,
+  IDLE_TICK_MS,
   type Millis,
-  QUIET_AFTER_MS,
-  QUIET_HEARTBEAT_MS,
-  QUIET_TICK_MS,
   REACH_MS,
   REACH_ROUNDS,
-  ROUNDS_UNDER_WAY,
+  ROUNDS_IN_FLIGHT,
   STALL_TICKS,
   SUSPECT_MS,
   SUSPECT_ROUNDS,
@@ -32,13 +32,13 @@ export interface Neighbour {
   readonly peer: Peer;
   status: PeerStatus | null;
   /** When the newest round that it answered began. At that time the link worked both ways. */
-  twoWayAt: Millis;
+  reachedAt: Millis;
   /** How often it got more time since then, because this kiosk itself had stalled. */
-  graces: number;
+  extensions: number;
   /** When it was last sent a ping. */
-  askedAt: Millis;
+  pingedAt: Millis;
   /** The newest round that it answered. */
-  answered: number;
+  lastRound: number;
   heardAt: Millis;
   /** Outlives the link. */
   readonly trip: RoundTrip;
@@ -70,16 +70,16 @@ export class Election {
   /** Total time that this kiosk has stalled. It is subtracted from round trips. */
   private stalledMs: Millis = 0;
   /** When somebody last used the site, here or elsewhere. */
-  private touchedAt: Millis | null = null;
+  private activeAt: Millis | null = null;
   /** Failed campaigns in a row, and the earliest time for the next one. */
   private failures = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
   /** The first round begun since this kiosk became discontent. */
-  private discontentRound = 0;
-  private discontentAt: Millis | null = null;
+  private leaderlessRound = 0;
+  private leaderlessSince: Millis | null = null;
   /** Cached result of `majority`: for which voters, and until when it holds if nothing is heard. */
   private cachedMajority: { readonly is: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
-  readonly time: SiteTime;
+  readonly time: ClusterTime;
   /** Newest state hash at a multiple of HASH_INTERVAL. */
   hash: PeerStatus['hash'];
 
@@ -88,20 +88,20 @@ export class Election {
     private readonly claim: () => Claim,
   ) {
     this.round = core.config.firstRound;
-    this.time = new SiteTime(core);
+    this.time = new ClusterTime(core);
   }
 
-  connected(peer: Peer): void {
+  onConnected(peer: Peer): void {
     const trip = this.trips.get(peer.kiosk) ?? new RoundTrip();
     this.trips.set(peer.kiosk, trip);
     // What the old link proved does not count for the new one.
     this.neighbours.set(peer.kiosk, {
       peer,
       status: null,
-      twoWayAt: Number.NEGATIVE_INFINITY,
-      graces: 0,
-      askedAt: Number.NEGATIVE_INFINITY,
-      answered: 0,
+      reachedAt: Number.NEGATIVE_INFINITY,
+      extensions: 0,
+      pingedAt: Number.NEGATIVE_INFINITY,
+      lastRound: 0,
       heardAt: Number.NEGATIVE_INFINITY,
       trip,
       epoch: null,
@@ -112,18 +112,18 @@ export class Election {
   }
 
   /** A closed socket usually means a crash, so a round starts at once. */
-  disconnected(kiosk: KioskId): void {
+  onDisconnected(kiosk: KioskId): void {
     if (!this.neighbours.delete(kiosk)) return;
     this.cachedMajority = null;
     this.startRound();
   }
 
   /** Forgets who was reached: peers have to answer a new round. The clock need not show that the machine slept. */
-  forget(): void {
+  resetReachability(): void {
     this.rounds.clear();
-    for (const neighbour of this.neighbours.values()) neighbour.twoWayAt = Number.NEGATIVE_INFINITY;
+    for (const neighbour of this.neighbours.values()) neighbour.reachedAt = Number.NEGATIVE_INFINITY;
     this.cachedMajority = null;
-    this.discontentAt = null;
+    this.leaderlessSince = null;
   }
 
   neighbour(kiosk: KioskId): Neighbour | undefined {
@@ -146,57 +146,57 @@ export class Election {
   }
 
   /** Nobody has used the site for a while. */
-  get quiet(): boolean {
-    return this.touchedAt !== null && this.core.now - this.touchedAt > QUIET_AFTER_MS;
+  get idle(): boolean {
+    return this.activeAt !== null && this.core.now - this.activeAt > IDLE_AFTER_MS;
   }
 
   /** Time between two rounds. */
   private get heartbeatMs(): Millis {
-    return this.quiet ? QUIET_HEARTBEAT_MS : HEARTBEAT_MS;
+    return this.idle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
   }
 
   /** Limits the rounds on their way on a slow network: after a lost packet TCP sends very little until it is acknowledged. */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
-    return Math.max(this.heartbeatMs, neighbour.trip.usualMs / ROUNDS_UNDER_WAY);
+    return Math.max(this.heartbeatMs, neighbour.trip.timeoutMs / ROUNDS_IN_FLIGHT);
   }
 
   /**
    * Somebody used the site at this time. If it was quiet, heartbeats get fast again, and the peers that were reached have to answer
    * the next one.
    */
-  touched(at: Millis = this.core.now): void {
-    const { quiet } = this;
-    const there = quiet ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
-    this.touchedAt = Math.max(this.touchedAt ?? at, at);
-    if (!quiet || this.quiet) return;
+  onActivity(at: Millis = this.core.now): void {
+    const { idle: quiet } = this;
+    const reached = quiet ? this.all().filter((neighbour) => this.reaches(neighbour)) : [];
+    this.activeAt = Math.max(this.activeAt ?? at, at);
+    if (!quiet || this.idle) return;
     this.tickAt = this.core.now;
-    for (const neighbour of there) neighbour.twoWayAt = Math.max(neighbour.twoWayAt, this.core.now - HEARTBEAT_MS);
+    for (const neighbour of reached) neighbour.reachedAt = Math.max(neighbour.reachedAt, this.core.now - HEARTBEAT_MS);
     this.cachedMajority = null;
     this.startRound();
   }
 
   /** True once it has been silent for too long for a leader. It still counts as reached for a little longer. */
-  private missed(neighbour: Neighbour): boolean {
-    return this.core.now - neighbour.twoWayAt > this.suspectMs(neighbour);
+  private isSuspected(neighbour: Neighbour): boolean {
+    return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
   }
 
   private suspectMs(neighbour: Neighbour): Millis {
-    return Math.max(SUSPECT_MS, 2 * neighbour.trip.usualMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour));
+    return Math.max(SUSPECT_MS, 2 * neighbour.trip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour));
   }
 
   private reachedUntil(neighbour: Neighbour): Millis {
-    return neighbour.twoWayAt + this.reachMs(neighbour);
+    return neighbour.reachedAt + this.reachMs(neighbour);
   }
 
   private reachMs(neighbour: Neighbour): Millis {
-    return Math.max(REACH_MS, 2 * neighbour.trip.usualMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour));
+    return Math.max(REACH_MS, 2 * neighbour.trip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour));
   }
 
   /** The time in which a peer almost always answers; without an argument, the slowest linked peer. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longest = 0;
-    for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.trip.usualMs);
+    for (const neighbour of neighbours) if (neighbour !== undefined) longest = Math.max(longest, neighbour.trip.timeoutMs);
     return longest;
   }
 
@@ -208,9 +208,9 @@ export class Election {
   }
 
   /** This kiosk reaches a majority of the members that decide the next slot. */
-  majority(): boolean {
+  reachesMajority(): boolean {
     const { core, cachedMajority } = this;
-    if (!core.founded) return false;
+    if (!core.bootstrapped) return false;
     const { voters } = core;
     if (cachedMajority !== null && cachedMajority.voters === voters && core.now <= cachedMajority.until) return cachedMajority.is;
     const is = core.rules.quorum(voters, this.reached());
@@ -224,9 +224,9 @@ export class Election {
    * Content with the leader of the promised ballot. A leader is content if it reaches a majority; another kiosk, if it reaches a
    * leader that claims the ballot and reaches a majority itself.
    */
-  content(): boolean {
-    if (!this.core.founded) return false;
-    if (this.claim().claims) return this.majority();
+  hasHealthyLeader(): boolean {
+    if (!this.core.bootstrapped) return false;
+    if (this.claim().claims) return this.reachesMajority();
     const leader = this.leaderNeighbour();
     return leader?.status?.connected === true;
   }
@@ -234,7 +234,7 @@ export class Election {
   /** The linked neighbour that claims the ballot promised here, unless it has been silent for too long. */
   leaderNeighbour(): Neighbour | null {
     const neighbour = this.linked(this.core.promised);
-    if (neighbour === undefined || this.missed(neighbour) || neighbour.status === null) return null;
+    if (neighbour === undefined || this.isSuspected(neighbour) || neighbour.status === null) return null;
     return neighbour.status.claims && sameBallot(neighbour.status.promised, this.core.promised) ? neighbour : null;
   }
 
@@ -255,14 +255,14 @@ export class Election {
       promised: this.core.promised,
       claims,
       serves,
-      quietMs: Math.round(this.core.now - (this.touchedAt ?? this.core.now)),
-      connected: this.majority(),
-      content: this.content(),
-      chosen: this.core.log.chosen,
+      quietMs: Math.round(this.core.now - (this.activeAt ?? this.core.now)),
+      connected: this.reachesMajority(),
+      content: this.hasHealthyLeader(),
+      chosen: this.core.log.commitIndex,
       applied: this.core.applied,
       version: this.core.config.logVersion(),
       firstSlot: this.core.firstSlot,
-      slow: this.core.slow,
+      slow: this.core.hasSlowDisk,
       clock: this.core.config.clock(),
       wrongClock: this.time.isWrong,
       reaches: this.all().flatMap((neighbour) => (this.reaches(neighbour) ? [neighbour.peer.kiosk] : [])),
@@ -278,8 +278,8 @@ export class Election {
     for (const [round, { at }] of this.rounds) if (this.core.now - at > TRIP_MAX_MS) this.rounds.delete(round);
     const status = this.status();
     for (const [kiosk, neighbour] of this.neighbours) {
-      if (isRoutine && this.core.now - neighbour.askedAt < this.heartbeatIntervalMs(neighbour)) continue;
-      neighbour.askedAt = this.core.now;
+      if (isRoutine && this.core.now - neighbour.pingedAt < this.heartbeatIntervalMs(neighbour)) continue;
+      neighbour.pingedAt = this.core.now;
       this.core.out.send(kiosk, { t: 'ping', round: this.round, status });
     }
     return this.round;
@@ -287,7 +287,7 @@ export class Election {
 
   onPing(from: Identity, round: number, status: PeerStatus): void {
     if (this.linked(from) === undefined) return;
-    this.hear(from, status);
+    this.updateStatus(from, status);
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
@@ -296,22 +296,22 @@ export class Election {
     const neighbour = this.linked(from);
     const began = this.rounds.get(round);
     if (neighbour === undefined || began === undefined) return false;
-    this.hear(from, status);
-    if (round > neighbour.answered) {
-      neighbour.answered = round;
-      neighbour.twoWayAt = began.at;
+    this.updateStatus(from, status);
+    if (round > neighbour.lastRound) {
+      neighbour.lastRound = round;
+      neighbour.reachedAt = began.at;
       this.cachedMajority = null;
-      neighbour.graces = 0;
-      neighbour.trip.answered(this.core.now, began.at, this.stalledMs - began.stalledMs, this.reachMs(neighbour));
+      neighbour.extensions = 0;
+      neighbour.trip.onResponse(this.core.now, began.at, this.stalledMs - began.stalledMs, this.reachMs(neighbour));
       neighbour.epoch = status.clock - this.core.now;
-      this.time.compared(this.neighbours.values());
+      this.time.update(this.neighbours.values());
       neighbour.confirmed = { round, promised: status.promised };
     }
     return true;
   }
 
   /** The kiosks, including this one, whose promise was not above the ballot in this round or a later one. */
-  confirming(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
+  confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
     if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
     for (const { peer, confirmed } of this.neighbours.values()) {
@@ -323,7 +323,7 @@ export class Election {
   }
 
   /** A Prepare or Accept shows that the sender claims its ballot. */
-  claimed(from: Identity): void {
+  onClaim(from: Identity): void {
     const neighbour = this.linked(from);
     if (neighbour?.status == null) return;
     neighbour.heardAt = this.core.now;
@@ -334,7 +334,7 @@ export class Election {
   }
 
   tick(): void {
-    this.forgiveStall();
+    this.allowForStall();
     if (this.core.now - this.roundAt >= this.heartbeatMs) this.startRound(true);
   }
 
@@ -342,49 +342,49 @@ export class Election {
    * After a stall of this kiosk (busy machine, suspended process), gives peers one more round: their answers may wait in its
    * sockets. Only leadership depends on this, never a vote or a read.
    */
-  private forgiveStall(): void {
+  private allowForStall(): void {
     const { now } = this.core;
     const before = this.tickAt;
     this.tickAt = now;
-    const tickMs = this.quiet ? QUIET_TICK_MS : TICK_MS;
+    const tickMs = this.idle ? IDLE_TICK_MS : TICK_MS;
     if (now - before <= STALL_TICKS * tickMs) return;
     this.stalledMs += now - before - tickMs;
     for (const neighbour of this.neighbours.values()) {
-      if (before - neighbour.twoWayAt > this.suspectMs(neighbour) || neighbour.graces >= GRACES_MAX) continue;
-      neighbour.graces += 1;
-      neighbour.twoWayAt = Math.max(neighbour.twoWayAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
+      if (before - neighbour.reachedAt > this.suspectMs(neighbour) || neighbour.extensions >= EXTENSIONS_MAX) continue;
+      neighbour.extensions += 1;
+      neighbour.reachedAt = Math.max(neighbour.reachedAt, now - this.suspectMs(neighbour) + HEARTBEAT_MS);
       this.cachedMajority = null;
     }
   }
 
   /** Whether to start a campaign. Runs after every input; cheap while content. */
-  shouldTakeOver(): boolean {
-    if (!this.core.founded || this.core.leaving || this.core.holdsBack || !this.core.isVoter || this.claim().claims) return false;
-    if (this.content()) {
-      this.discontentAt = null;
+  shouldCampaign(): boolean {
+    if (!this.core.bootstrapped || this.core.leaving || this.core.suspended || !this.core.isVoter || this.claim().claims) return false;
+    if (this.hasHealthyLeader()) {
+      this.leaderlessSince = null;
       this.failures = 0;
       return false;
     }
     if (this.core.now < this.notBefore) return false;
-    if (this.discontentAt === null) {
-      this.touched();
-      this.discontentAt = this.core.now;
-      this.discontentRound = this.startRound();
+    if (this.leaderlessSince === null) {
+      this.onActivity();
+      this.leaderlessSince = this.core.now;
+      this.leaderlessRound = this.startRound();
     }
-    if (!this.majority() || (this.core.slow && this.core.voters.length > 1)) return false;
+    if (!this.reachesMajority() || (this.core.hasSlowDisk && this.core.voters.length > 1)) return false;
     const answered: Neighbour[] = [];
     let waitingFor = 0;
     for (const neighbour of this.neighbours.values()) {
-      if (neighbour.answered >= this.discontentRound) answered.push(neighbour);
-      else if (!this.missed(neighbour)) waitingFor += 1;
+      if (neighbour.lastRound >= this.leaderlessRound) answered.push(neighbour);
+      else if (!this.isSuspected(neighbour)) waitingFor += 1;
     }
     // Earlier answers are out of date: wait for this round, but not for dead peers.
-    if (waitingFor > 0 && this.core.now - this.discontentAt < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
+    if (waitingFor > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const heard = answered.filter((neighbour) => this.reaches(neighbour));
     if (heard.some((neighbour) => neighbour.status?.content === true)) return false;
     const voters = new Set([voterKey(this.core.config.self), ...heard.map((neighbour) => voterKey(neighbour.peer))]);
     if (!this.core.rules.quorum(this.core.voters, voters)) return false;
-    return this.core.now - this.discontentAt >= this.rank(heard) * Math.max(DEFER_MS, this.responseMs());
+    return this.core.now - this.leaderlessSince >= this.rank(heard) * Math.max(DEFER_MS, this.responseMs());
   }
 
   /** How many of these kiosks could take over and go first: with a right clock, then by priority, then by lower id. */
@@ -399,15 +399,15 @@ export class Election {
   }
 
   /** A campaign began. */
-  settled(): void {
-    this.discontentAt = null;
+  onCampaignStarted(): void {
+    this.leaderlessSince = null;
   }
 
   /** A campaign failed: the next one waits a random time with a growing limit, so that two candidates do not collide for ever. */
-  failed(): void {
-    const most = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failures);
+  onCampaignFailed(): void {
+    const limitMs = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failures);
     this.failures += 1;
-    this.notBefore = this.core.now + most * this.core.config.random();
+    this.notBefore = this.core.now + limitMs * this.core.config.random();
   }
 
   /** Tells all peers at once about a change, instead of with the next routine round. */
@@ -420,7 +420,7 @@ export class Election {
     if (slot % HASH_INTERVAL === 0) this.hash = { slot, hash };
   }
 
-  private hear(from: Identity, status: PeerStatus): void {
+  private updateStatus(from: Identity, status: PeerStatus): void {
     const neighbour = this.linked(from);
     if (neighbour === undefined) return;
     // Messages may arrive out of order. A lower promise or chosen mark shows an older status.
@@ -429,7 +429,7 @@ export class Election {
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
     // Subtract the travel time. Otherwise kiosks would tell each other for ever that the site was just used.
-    this.touched(this.core.now - status.quietMs - neighbour.trip.usualMs);
-    this.core.sawRound(status.promised);
+    this.onActivity(this.core.now - status.quietMs - neighbour.trip.timeoutMs);
+    this.core.observeRound(status.promised);
   }
 }

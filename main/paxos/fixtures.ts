@@ -25,6 +25,6 @@ export function batch(requestId: string): Value {
   return { kind: 'batch', at: 0, commands: [buy(requestId)] };
 }
 
-export function founding(...kiosks: number[]): Value {
+export function bootstrap(...kiosks: number[]): Value {
   return { kind: 'founding', uid: '', members: kiosks.map((kiosk) => member(kiosk)) };
 }

@@ -1,6 +1,6 @@
 /** What goes into a replica through `step`, and what comes out of it through `take`. */
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
-import type { JournalRecord, Remembered } from './journal';
+import type { JournalRecord, ObservedVote } from './journal';
 import type { LogStart } from './log';
 import type { Message } from './messages';
 import type { App, Entry, Identity, Member, Recovery, RequestId, Snapshot } from './values';
@@ -13,7 +13,7 @@ export interface Peer extends Member {
   /** The newest version of commands that it can apply. */
   readonly supports: number;
   /** What its `Replica.observedVotes` returned for this incarnation of the local node, or null if there was nothing. */
-  readonly remembers: Remembered | null;
+  readonly remembers: ObservedVote | null;
 }
 
 export type Input<A extends App = App> =

@@ -6,9 +6,9 @@ import { Log, type LogStart } from './log';
 import {
   type App,
   type AppSchemas,
+  type Bootstrap,
   type Command,
   createValueSchema,
-  type Founding,
   type Identity,
   type RequestId,
   type Snapshot,
@@ -48,7 +48,7 @@ export interface PersistedState<A extends App = App> {
 }
 
 /** The highest ballot and the highest slot in which one incarnation of a peer was seen to vote. */
-export interface Remembered extends Identity {
+export interface ObservedVote extends Identity {
   readonly ballot: Ballot;
   slot: Slot;
 }
@@ -56,11 +56,11 @@ export interface Remembered extends Identity {
 /** The part of a replica's state that survives a restart. `Core` describes the fields. */
 export interface DurableState {
   promised: Ballot;
-  signed: Founding | null;
+  signed: Bootstrap | null;
   readonly log: Log;
-  chosenHeld: Slot;
+  savedCommitIndex: Slot;
   readonly pending: Map<RequestId, Command>;
-  readonly peers: Map<VoterKey, Remembered>;
+  readonly peers: Map<VoterKey, ObservedVote>;
   followed: LogId | null;
 }
 
@@ -75,12 +75,12 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
     promised,
     signed: null,
     log: new Log(start),
-    chosenHeld: start?.slot ?? 0,
+    savedCommitIndex: start?.slot ?? 0,
     pending: new Map(),
     peers: new Map(),
     followed: null,
   };
-  let chosen: Slot = start?.slot ?? 0;
+  let commitIndex: Slot = start?.slot ?? 0;
   const raise = (ballot: Ballot) => {
     if (compareBallots(ballot, state.promised) > 0) state.promised = ballot;
   };
@@ -94,17 +94,17 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
         break;
       case 'accept':
         raise(record.ballot);
-        state.log.hold(record.slot, record.ballot, record.value);
-        chosen = Math.max(chosen, record.chosen);
+        state.log.put(record.slot, record.ballot, record.value);
+        commitIndex = Math.max(commitIndex, record.chosen);
         break;
       case 'learn':
         // Chosen entries are learned in order, so everything below is chosen too.
-        state.log.hold(record.slot, record.ballot, record.value);
-        chosen = Math.max(chosen, record.slot);
+        state.log.put(record.slot, record.ballot, record.value);
+        commitIndex = Math.max(commitIndex, record.slot);
         break;
       case 'chosen':
-        chosen = Math.max(chosen, record.slot);
-        state.chosenHeld = Math.max(state.chosenHeld, record.slot);
+        commitIndex = Math.max(commitIndex, record.slot);
+        state.savedCommitIndex = Math.max(state.savedCommitIndex, record.slot);
         break;
       case 'pending':
         state.pending.set(record.command.requestId, record.command);
@@ -119,6 +119,6 @@ export function restore(records: readonly JournalRecord[], start: LogStart | nul
       }
     }
   }
-  for (let slot = state.log.chosen + 1; slot <= chosen; slot += 1) state.log.choose(slot);
+  for (let slot = state.log.commitIndex + 1; slot <= commitIndex; slot += 1) state.log.choose(slot);
   return state;
 }

@@ -14,12 +14,12 @@ export interface WorkSource {
   next(): Value | null;
 }
 
-interface Promised extends PromiseState {
+interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
   /** Entries below this slot have arrived; Infinity with the last page. */
   coveredTo: number;
   complete: boolean;
-  chosen: Slot;
+  commitIndex: Slot;
 }
 
 interface Proposal {
@@ -43,13 +43,13 @@ interface InFlight {
 export class Leadership {
   readonly startedAt: Millis;
   /** The last slot to take over from earlier ballots. */
-  private takenOverTo: Slot;
+  private lastAdoptedSlot: Slot;
   private serving = false;
   /** The first slot that was not chosen when the campaign began. */
   private readonly from: Slot;
   /** The journal record of this kiosk's own promise. */
   private readonly promiseLsn: Lsn;
-  private readonly promises = new Map<VoterKey, Promised>();
+  private readonly promises = new Map<VoterKey, ReceivedPromise>();
   /** Values that earlier ballots may have chosen. They are proposed again. */
   private readonly adopted = new Map<Slot, { ballot: Ballot; value: Value }>();
   private readonly inFlight = new Map<Slot, InFlight>();
@@ -60,17 +60,17 @@ export class Leadership {
   /** A majority of these members has promised. */
   private preparedMembers: readonly Member[] | null = null;
   /** Members that durably hold everything below `heldBelow` as chosen. */
-  private readonly held = new Set<VoterKey>();
-  private heldBelow: Slot = 0;
-  private heldLsn: Lsn | null = null;
-  private holdAt: Millis = Number.NEGATIVE_INFINITY;
+  private readonly barrierAcks = new Set<VoterKey>();
+  private barrierSlot: Slot = 0;
+  private barrierLsn: Lsn | null = null;
+  private barrierSentAt: Millis = Number.NEGATIVE_INFINITY;
   /** `announceChosen` has looked at the slots up to here. */
   private scannedTo: Slot;
   /** The chosen mark last sent to each kiosk, and the kiosks that wait for a newer one. */
   private readonly announced = new Map<KioskId, Slot>();
   private readonly awaiting = new Set<KioskId>();
   /** The chosen mark at the last tick. */
-  private chosenAtTick: Slot = 0;
+  private commitIndexAtTick: Slot = 0;
   private successor: { readonly kiosk: KioskId; askedAt: Millis | null } | null = null;
 
   constructor(
@@ -82,10 +82,10 @@ export class Leadership {
     const { log } = core;
     this.startedAt = core.now;
     this.prepareAt = core.now;
-    this.from = log.chosen + 1;
+    this.from = log.commitIndex + 1;
     this.nextSlot = this.from;
-    this.takenOverTo = log.chosen;
-    this.scannedTo = log.chosen;
+    this.lastAdoptedSlot = log.commitIndex;
+    this.scannedTo = log.commitIndex;
     this.preparedConfiguration = log.configurations.newest?.slot ?? 0;
     core.promise(ballot);
     this.promiseLsn = core.out.lastLsn;
@@ -102,17 +102,17 @@ export class Leadership {
    * All values that it found are chosen, and the members that decide the next slot have promised. If a majority of them then
    * confirms the ballot, every sale answered so far is below the chosen mark.
    */
-  get tookOver(): boolean {
+  get isUpToDate(): boolean {
     return this.adopted.size === 0 && this.preparedFor(this.core.voters);
   }
 
   /** A configuration is proposed or chosen, and not yet in force. */
   get changePending(): boolean {
     const { newest } = this.core.log.configurations;
-    if (newest !== null && this.core.log.chosen < newest.from && newest.slot > 1) return true;
+    if (newest !== null && this.core.log.commitIndex < newest.from && newest.slot > 1) return true;
     // Looks at all proposed slots above the chosen mark. One of them may be chosen before a lower slot, and is then no longer in
     // flight.
-    for (let slot = this.core.log.chosen + 1; slot < this.nextSlot; slot += 1) {
+    for (let slot = this.core.log.commitIndex + 1; slot < this.nextSlot; slot += 1) {
       if (this.core.log.get(slot)?.value.kind === 'configuration') return true;
     }
     return false;
@@ -124,17 +124,17 @@ export class Leadership {
   }
 
   /** This request is proposed and not yet applied. */
-  carries(requestId: string): boolean {
+  isProposing(requestId: string): boolean {
     return this.someProposed((value) => commandsIn(value).some((command) => command.requestId === requestId));
   }
 
   /** A cancel of this request is proposed and not yet applied. */
-  cancels(requestId: string): boolean {
+  isCancelling(requestId: string): boolean {
     return this.someProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
   }
 
   /** An entry of this kind is proposed and not yet applied. */
-  proposes(kind: Value['kind']): boolean {
+  isProposingKind(kind: Value['kind']): boolean {
     return this.someProposed((value) => value.kind === kind);
   }
 
@@ -144,17 +144,17 @@ export class Leadership {
   }
 
   /** Asks a kiosk to start a campaign now. */
-  askToTakeOver(kiosk: KioskId): void {
-    this.core.out.send(kiosk, { t: 'hand-over', ballot: this.ballot, chosen: this.core.log.chosen });
+  sendHandOver(kiosk: KioskId): void {
+    this.core.out.send(kiosk, { t: 'hand-over', ballot: this.ballot, chosen: this.core.log.commitIndex });
   }
 
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!sameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
-    const known = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, chosen: 0 };
+    const known = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
     // A late page of a promise that `onDisconnected` has discarded.
     if (message.from > known.coveredTo) return;
-    known.chosen = Math.max(known.chosen, message.chosen);
+    known.commitIndex = Math.max(known.commitIndex, message.chosen);
     known.coveredTo = Math.max(known.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
     known.complete = known.coveredTo === Number.POSITIVE_INFINITY;
     this.promises.set(voter, known);
@@ -168,8 +168,8 @@ export class Leadership {
   }
 
   /** Ignores answers to another ballot or to an earlier, lower Hold. */
-  onHeld(from: Identity, message: MessageOf<'held'>): void {
-    if (sameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.heldBelow) this.held.add(voterKey(from));
+  onBarrierAck(from: Identity, message: MessageOf<'held'>): void {
+    if (sameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
   }
 
   /** This kiosk's own votes count once they are durable. */
@@ -181,11 +181,11 @@ export class Leadership {
         voter: self,
         coveredTo: Number.POSITIVE_INFINITY,
         complete: true,
-        chosen: this.from - 1,
+        commitIndex: this.from - 1,
       });
     }
     for (const [slot, { ownLsn }] of this.inFlight) if (this.ownCounts(ownLsn)) this.acknowledge(slot, self);
-    if (this.heldLsn !== null && this.core.out.isDurable(this.heldLsn)) this.held.add(self);
+    if (this.barrierLsn !== null && this.core.out.isDurable(this.barrierLsn)) this.barrierAcks.add(self);
   }
 
   /** Discards promises that don't count yet: a peer that is gone can't send the missing entries. */
@@ -209,8 +209,8 @@ export class Leadership {
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
     // Announce what was chosen by the last tick. Under load an Accept has done so already.
     for (const { peer } of this.election.all())
-      if ((this.announced.get(peer.kiosk) ?? 0) < this.chosenAtTick) this.awaiting.add(peer.kiosk);
-    this.chosenAtTick = this.core.log.chosen;
+      if ((this.announced.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.awaiting.add(peer.kiosk);
+    this.commitIndexAtTick = this.core.log.commitIndex;
     for (const [slot, flight] of this.inFlight) {
       if (now - flight.sentAt < resendMs) continue;
       flight.sentAt = now;
@@ -221,25 +221,25 @@ export class Leadership {
   }
 
   /** The campaign takes too long and should start again with a higher round. */
-  get stuck(): boolean {
+  get timedOut(): boolean {
     return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_MS + 4 * this.election.responseMs();
   }
 
   /** Proposes everything possible now. Runs after every input. */
   advance(): void {
-    if (!this.core.rules.mayChoose(this.core.frozen)) return;
+    if (!this.core.rules.mayChoose(this.core.installing)) return;
     this.skipChosen();
     this.prepareNewMembers();
-    this.askToHold();
+    this.advanceBarrier();
     const proposals: Proposal[] = [];
     for (;;) {
       const slot = this.nextSlot;
       if (!this.core.rules.withinWindow(slot, this.core.applied, ALPHA)) break;
       const members = this.core.electorate(slot);
       if (!this.preparedFor(members)) break;
-      this.takeOver(slot);
+      this.startServing(slot);
       const configuration = this.core.log.configurations.governing(slot);
-      invariant(configuration !== null, `slot ${slot} is proposed before the founding`);
+      invariant(configuration !== null, `slot ${slot} is proposed before the bootstrap`);
       if (!this.mayPropose(configuration)) break;
       const value = this.valueFor(slot, configuration);
       if (value === null) break;
@@ -250,7 +250,7 @@ export class Leadership {
     }
     this.advanceHandOver();
     if (proposals.length > 0) this.sendToElectorates(proposals);
-    this.announceChosen();
+    this.announceCommits();
   }
 
   private sendToElectorates(proposals: readonly Proposal[]): void {
@@ -258,7 +258,7 @@ export class Leadership {
     for (const { slot } of proposals) for (const member of this.core.electorate(slot)) peers.add(member.kiosk);
     this.sendAccepts([...peers], proposals);
     // Accepts carry the chosen mark.
-    for (const kiosk of peers) this.announced.set(kiosk, this.core.log.chosen);
+    for (const kiosk of peers) this.announced.set(kiosk, this.core.log.commitIndex);
   }
 
   /** Whether the test holds for an entry that is proposed and not yet applied. */
@@ -277,9 +277,9 @@ export class Leadership {
       if (core.now - successor.askedAt > HAND_OVER_MS + 2 * this.election.responseMs(successor.kiosk)) this.successor = null;
       return;
     }
-    if (!this.idle || core.log.chosen + 1 < this.nextSlot) return;
+    if (!this.idle || core.log.commitIndex + 1 < this.nextSlot) return;
     successor.askedAt = core.now;
-    this.askToTakeOver(successor.kiosk);
+    this.sendHandOver(successor.kiosk);
   }
 
   private adopt(entry: Entry): void {
@@ -295,7 +295,7 @@ export class Leadership {
   }
 
   private counts(promise: PromiseState): boolean {
-    return this.core.rules.promiseCounts(promise, this.core.log.chosen);
+    return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
   }
 
   private preparedFor(members: readonly Member[]): boolean {
@@ -309,36 +309,36 @@ export class Leadership {
   }
 
   /** The leader serves from its first prepared slot on, but first proposes every value that it found. */
-  private takeOver(slot: Slot): void {
-    for (const found of this.adopted.keys()) if (found >= slot && found > this.takenOverTo) this.takenOverTo = found;
+  private startServing(slot: Slot): void {
+    for (const found of this.adopted.keys()) if (found >= slot && found > this.lastAdoptedSlot) this.lastAdoptedSlot = found;
     if (this.serving) return;
     this.serving = true;
     this.election.announce();
   }
 
   private valueFor(slot: Slot, configuration: Configuration): Value | null {
-    if (slot <= this.takenOverTo) return this.core.rules.takenOver(this.adopted.get(slot)?.value, NO_OP);
+    if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
     const fresh = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
     if (fresh !== null) return fresh;
     // A chosen configuration comes into force without traffic: no-ops fill the slots before it, and its first slot.
     const { newest } = this.core.log.configurations;
-    const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.chosen < newest.from;
+    const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
     return changing && configuration.from <= slot ? NO_OP : null;
   }
 
   /** Enough batches are in flight: new commands share the next one. More slots would cost messages and wait for the same disks. */
   private isPipelineFull(slot: Slot): boolean {
-    return slot - 1 - Math.max(this.core.log.chosen, this.takenOverTo) >= this.core.config.batchesInFlight;
+    return slot - 1 - Math.max(this.core.log.commitIndex, this.lastAdoptedSlot) >= this.core.config.batchesInFlight;
   }
 
   private propose(slot: Slot, value: Value): void {
     const { core, ballot } = this;
     invariant(sameBallot(core.promised, ballot), `a leader proposes in ${ballot.round} after it promised ${core.promised.round}`);
-    core.log.hold(slot, ballot, value);
-    const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.chosen });
+    core.log.put(slot, ballot, value);
+    const ownLsn = core.write({ t: 'accept', slot, ballot, value, chosen: core.log.commitIndex });
     this.inFlight.set(slot, { value, acks: new Set(), ownLsn, sentAt: core.now });
-    if (value.kind === 'batch') for (const command of value.commands) core.out.depart(command.requestId);
-    if (value.kind === 'configuration') core.out.depart(value.command.requestId);
+    if (value.kind === 'batch') for (const command of value.commands) core.out.markInFlight(command.requestId);
+    if (value.kind === 'configuration') core.out.markInFlight(value.command.requestId);
   }
 
   private acknowledge(slot: Slot, voter: VoterKey): void {
@@ -353,7 +353,7 @@ export class Leadership {
   private skipChosen(): void {
     while (this.core.log.isChosen(this.nextSlot)) this.nextSlot += 1;
     for (const slot of this.inFlight.keys()) if (this.core.log.isChosen(slot)) this.inFlight.delete(slot);
-    for (const slot of this.adopted.keys()) if (slot <= this.core.log.chosen) this.adopted.delete(slot);
+    for (const slot of this.adopted.keys()) if (slot <= this.core.log.commitIndex) this.adopted.delete(slot);
   }
 
   /**
@@ -361,37 +361,37 @@ export class Leadership {
    * everything before it.
    */
   private mayPropose(configuration: Configuration): boolean {
-    if (configuration.slot === 1 || this.core.log.chosen >= configuration.from) return true;
+    if (configuration.slot === 1 || this.core.log.commitIndex >= configuration.from) return true;
     if (!isMember(configuration.members, this.core.config.self)) return false;
-    return this.core.rules.mayGovern(this.core.applied >= configuration.from - 1, this.heldBy(configuration));
+    return this.core.rules.mayGovern(this.core.applied >= configuration.from - 1, this.isBarrierComplete(configuration));
   }
 
-  private heldBy(configuration: Configuration): boolean {
-    return this.heldBelow === configuration.from && this.core.rules.quorum(configuration.members, this.held);
+  private isBarrierComplete(configuration: Configuration): boolean {
+    return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
   /** This leader is not a member from the next slot on, and the new members hold the log: it hands over. */
   get removed(): boolean {
-    const configuration = this.core.log.configurations.governing(this.core.log.chosen + 1);
+    const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
-    return this.heldBy(configuration) || this.core.log.chosen >= configuration.from;
+    return this.isBarrierComplete(configuration) || this.core.log.commitIndex >= configuration.from;
   }
 
-  private askToHold(): void {
-    const { chosen, configurations } = this.core.log;
+  private advanceBarrier(): void {
+    const { commitIndex, configurations } = this.core.log;
     const { newest } = configurations;
-    if (newest === null || newest.slot === 1 || chosen !== newest.from - 1 || !this.serving) return;
-    if (this.heldBelow !== newest.from) {
-      this.heldBelow = newest.from;
-      this.held.clear();
-      this.holdAt = Number.NEGATIVE_INFINITY;
-      this.heldLsn = this.core.write({ t: 'chosen', slot: chosen });
-      this.core.chosenHeld = chosen;
+    if (newest === null || newest.slot === 1 || commitIndex !== newest.from - 1 || !this.serving) return;
+    if (this.barrierSlot !== newest.from) {
+      this.barrierSlot = newest.from;
+      this.barrierAcks.clear();
+      this.barrierSentAt = Number.NEGATIVE_INFINITY;
+      this.barrierLsn = this.core.write({ t: 'chosen', slot: commitIndex });
+      this.core.savedCommitIndex = commitIndex;
     }
-    if (this.core.now - this.holdAt < Math.max(RESEND_MS, this.election.responseMs())) return;
-    this.holdAt = this.core.now;
+    if (this.core.now - this.barrierSentAt < Math.max(RESEND_MS, this.election.responseMs())) return;
+    this.barrierSentAt = this.core.now;
     for (const member of newest.members) {
-      if (!this.held.has(voterKey(member))) this.toMember(member, { t: 'hold', ballot: this.ballot, slot: chosen });
+      if (!this.barrierAcks.has(voterKey(member))) this.sendToMember(member, { t: 'hold', ballot: this.ballot, slot: commitIndex });
     }
   }
 
@@ -406,7 +406,7 @@ export class Leadership {
   private sendPrepares(): void {
     this.prepareAt = this.core.now;
     const asked = new Set<KioskId>();
-    for (const { members } of this.core.log.configurations.governingFrom(this.core.log.chosen + 1)) {
+    for (const { members } of this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1)) {
       for (const member of members) {
         if (asked.has(member.kiosk) || !this.wantsPromise(member.kiosk)) continue;
         asked.add(member.kiosk);
@@ -420,7 +420,7 @@ export class Leadership {
   private wantsPromise(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;
-    const open = this.core.log.configurations.governingFrom(this.core.log.chosen + 1);
+    const open = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
     if (!open.some(({ members }) => isMember(members, neighbour.peer))) return false;
     const promise = this.promises.get(voterKey(neighbour.peer));
     return promise === undefined || !this.counts(promise);
@@ -444,7 +444,7 @@ export class Leadership {
       pages.at(-1)!.push(entry);
       bytes += size;
     }
-    const messages = pages.map((page): Message => ({ t: 'accept', ballot: this.ballot, chosen: this.core.log.chosen, entries: page }));
+    const messages = pages.map((page): Message => ({ t: 'accept', ballot: this.ballot, chosen: this.core.log.commitIndex, entries: page }));
     for (const kiosk of kiosks) {
       if (kiosk === this.core.config.self.kiosk || this.election.neighbour(kiosk) === undefined) continue;
       for (const message of messages) this.core.out.send(kiosk, message);
@@ -453,34 +453,34 @@ export class Leadership {
 
   /** Sends a kiosk the chosen mark, if it is new to it. */
   announceTo(kiosk: KioskId): void {
-    const { chosen } = this.core.log;
-    if (!this.serving || (this.announced.get(kiosk) ?? 0) >= chosen) return;
-    this.announced.set(kiosk, chosen);
-    this.core.out.send(kiosk, { t: 'commit', ballot: this.ballot, chosen });
+    const { commitIndex } = this.core.log;
+    if (!this.serving || (this.announced.get(kiosk) ?? 0) >= commitIndex) return;
+    this.announced.set(kiosk, commitIndex);
+    this.core.out.send(kiosk, { t: 'commit', ballot: this.ballot, chosen: commitIndex });
   }
 
   /**
    * Sends the new chosen mark to linked kiosks, members or not. A kiosk whose client waits for a sale hears of it at once, the
    * others by the next Accept or at a later tick. A message to everyone for each slot would double the traffic of a quiet site.
    */
-  private announceChosen(): void {
+  private announceCommits(): void {
     const { log } = this.core;
-    for (; this.scannedTo < log.chosen; this.scannedTo += 1) {
+    for (; this.scannedTo < log.commitIndex; this.scannedTo += 1) {
       const value = log.get(this.scannedTo + 1)?.value;
       if (value === undefined || value.kind === 'no-op') continue;
       // Everybody hears of cancels, voids and changes at once: a client may repeat the sale at any kiosk.
-      const told =
+      const recipients =
         value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)
           ? value.commands
           : this.election.all().map(({ peer }) => peer);
-      for (const { kiosk } of told) if (kiosk !== this.core.config.self.kiosk) this.awaiting.add(kiosk);
+      for (const { kiosk } of recipients) if (kiosk !== this.core.config.self.kiosk) this.awaiting.add(kiosk);
     }
     if (this.awaiting.size === 0) return;
     for (const { peer } of this.election.all()) if (this.awaiting.has(peer.kiosk)) this.announceTo(peer.kiosk);
     this.awaiting.clear();
   }
 
-  private toMember(member: Member, message: Message): void {
+  private sendToMember(member: Member, message: Message): void {
     if (this.election.linked(member) !== undefined) this.core.out.send(member.kiosk, message);
   }
 

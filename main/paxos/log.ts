@@ -5,7 +5,7 @@ import { Configurations, type MembershipEntry, toMembershipEntry } from './confi
 import type { Entry, Value } from './values';
 
 /** An accepted or chosen value, with its ballot. */
-interface HeldEntry {
+interface StoredEntry {
   readonly ballot: Ballot;
   readonly value: Value;
 }
@@ -23,11 +23,11 @@ export interface LogStart {
 export class Log {
   readonly configurations = new Configurations();
   /** The slots above `dropped`; undefined where nothing is held. */
-  private entries: (HeldEntry | undefined)[] = [];
+  private entries: (StoredEntry | undefined)[] = [];
   /** Slots that were chosen before one below them. */
   private readonly chosenBeyond = new Set<Slot>();
-  private dropped: Slot = 0;
-  private prefix: Slot = 0;
+  private compacted: Slot = 0;
+  private committed: Slot = 0;
   private highest: Slot = 0;
 
   constructor(start: LogStart | null = null) {
@@ -36,12 +36,12 @@ export class Log {
 
   /** Entries up to here are only in a snapshot. */
   get base(): Slot {
-    return this.dropped;
+    return this.compacted;
   }
 
   /** The chosen mark: everything up to here is chosen. Never falls. */
-  get chosen(): Slot {
-    return this.prefix;
+  get commitIndex(): Slot {
+    return this.committed;
   }
 
   /** The highest slot that is held here or in the snapshot. */
@@ -49,24 +49,24 @@ export class Log {
     return this.highest;
   }
 
-  get(slot: Slot): HeldEntry | undefined {
-    if (slot <= this.dropped) return undefined;
-    return this.entries[slot - this.dropped - 1];
+  get(slot: Slot): StoredEntry | undefined {
+    if (slot <= this.compacted) return undefined;
+    return this.entries[slot - this.compacted - 1];
   }
 
   isChosen(slot: Slot): boolean {
-    return slot <= this.prefix || this.chosenBeyond.has(slot);
+    return slot <= this.committed || this.chosenBeyond.has(slot);
   }
 
   /** Stores an accepted or learned entry. */
-  hold(slot: Slot, ballot: Ballot, value: Value): void {
-    if (slot <= this.dropped) return;
-    const held = this.get(slot);
-    if (held !== undefined && (this.isChosen(slot) || sameBallot(held.ballot, ballot))) {
-      invariant(sameValue(held.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
+  put(slot: Slot, ballot: Ballot, value: Value): void {
+    if (slot <= this.compacted) return;
+    const stored = this.get(slot);
+    if (stored !== undefined && (this.isChosen(slot) || sameBallot(stored.ballot, ballot))) {
+      invariant(sameValue(stored.value, value), `slot ${slot} would change its value, which is chosen or of the same ballot`);
       if (this.isChosen(slot)) return;
     }
-    this.entries[slot - this.dropped - 1] = { ballot, value };
+    this.entries[slot - this.compacted - 1] = { ballot, value };
     if (slot > this.highest) this.highest = slot;
   }
 
@@ -74,28 +74,28 @@ export class Log {
   choose(slot: Slot): void {
     if (this.isChosen(slot)) return;
     invariant(this.get(slot) !== undefined, `slot ${slot} is called chosen, but nothing is held there`);
-    if (slot > this.prefix + 1) {
+    if (slot > this.committed + 1) {
       this.chosenBeyond.add(slot);
       return;
     }
     do {
-      this.prefix += 1;
-      const membership = toMembershipEntry(this.prefix, this.get(this.prefix)!.value, this.configurations.newest);
-      if (membership !== null) this.configurations.learn(membership);
-    } while (this.chosenBeyond.delete(this.prefix + 1));
+      this.committed += 1;
+      const membership = toMembershipEntry(this.committed, this.get(this.committed)!.value, this.configurations.newest);
+      if (membership !== null) this.configurations.add(membership);
+    } while (this.chosenBeyond.delete(this.committed + 1));
   }
 
   /** Drops entries up to a slot. A snapshot at or above it must be durable. */
-  dropTo(slot: Slot): void {
-    invariant(slot <= this.prefix, `slot ${slot} is dropped and not yet chosen`);
-    if (slot > this.dropped) this.drop(slot);
+  compact(slot: Slot): void {
+    invariant(slot <= this.committed, `slot ${slot} is dropped and not yet chosen`);
+    if (slot > this.compacted) this.drop(slot);
   }
 
   /** Replaces everything up to a snapshot's slot. */
   install({ slot, memberships }: LogStart): void {
-    invariant(slot > this.prefix, `a snapshot of slot ${slot} is installed over slot ${this.prefix}`);
+    invariant(slot > this.committed, `a snapshot of slot ${slot} is installed over slot ${this.committed}`);
     this.drop(slot);
-    this.prefix = slot;
+    this.committed = slot;
     this.highest = Math.max(this.highest, slot);
     this.configurations.replace(memberships);
     const next = slot + 1;
@@ -104,15 +104,15 @@ export class Log {
 
   private drop(slot: Slot): void {
     // Copies only what is kept: a kiosk that is far behind may hold an entry after millions of empty slots.
-    this.entries = this.entries.slice(slot - this.dropped);
-    this.dropped = slot;
+    this.entries = this.entries.slice(slot - this.compacted);
+    this.compacted = slot;
   }
 
   /** The held entries in [from, to]. */
   *range(from: Slot, to: Slot): Generator<Entry> {
     for (let slot = from; slot <= to; slot += 1) {
-      const held = this.get(slot);
-      if (held !== undefined) yield { slot, ballot: held.ballot, value: held.value };
+      const stored = this.get(slot);
+      if (stored !== undefined) yield { slot, ballot: stored.ballot, value: stored.value };
     }
   }
 }

@@ -13,10 +13,10 @@ export class Outbox {
   private reads: { id: RequestId; index: Slot }[] = [];
   private inFlight: RequestId[] = [];
   private snapshot: Snapshot | null = null;
-  private lostVotes: Amnesia | null = null;
-  private contradiction: StateHash | null = null;
+  private amnesia: Amnesia | null = null;
+  private divergence: StateHash | null = null;
   /** The writes that are not durable yet. Those of one moment share an item, which has the last record. */
-  private readonly unfinished: { lsn: Lsn; readonly at: Millis }[] = [];
+  private readonly unsynced: { lsn: Lsn; readonly at: Millis }[] = [];
   private last: Lsn = 0;
   private durableTo: Lsn = 0;
 
@@ -32,12 +32,12 @@ export class Outbox {
   setDurable(lsn: Lsn): void {
     if (lsn <= this.durableTo) return;
     this.durableTo = lsn;
-    while (this.unfinished.length > 0 && this.unfinished[0]!.lsn <= lsn) this.unfinished.shift();
+    while (this.unsynced.length > 0 && this.unsynced[0]!.lsn <= lsn) this.unsynced.shift();
   }
 
   /** How long the oldest unfinished write has waited for the disk. */
-  waitingFor(now: Millis): Millis {
-    const [oldest] = this.unfinished;
+  diskDelayMs(now: Millis): Millis {
+    const [oldest] = this.unsynced;
     return oldest === undefined ? 0 : now - oldest.at;
   }
 
@@ -56,9 +56,9 @@ export class Outbox {
   write(record: JournalRecord, now: Millis): Lsn {
     if (this.deferred.length > 0) this.writeDeferred(now);
     this.last += 1;
-    const newest = this.unfinished.at(-1);
+    const newest = this.unsynced.at(-1);
     if (newest?.at === now) newest.lsn = this.last;
-    else this.unfinished.push({ lsn: this.last, at: now });
+    else this.unsynced.push({ lsn: this.last, at: now });
     this.writes.push({ lsn: this.last, record });
     return this.last;
   }
@@ -82,7 +82,7 @@ export class Outbox {
     this.reads.push({ id, index });
   }
 
-  depart(id: RequestId): void {
+  markInFlight(id: RequestId): void {
     this.inFlight.push(id);
   }
 
@@ -91,11 +91,11 @@ export class Outbox {
   }
 
   reportAmnesia(evidence: Amnesia): void {
-    this.lostVotes ??= evidence;
+    this.amnesia ??= evidence;
   }
 
-  reportContradiction(own: StateHash): void {
-    this.contradiction ??= own;
+  reportDivergence(own: StateHash): void {
+    this.divergence ??= own;
   }
 
   take(committed: Ready['committed']): Ready {
@@ -106,8 +106,8 @@ export class Outbox {
       reads: this.reads,
       inFlight: this.inFlight,
       install: this.snapshot,
-      amnesia: this.lostVotes,
-      divergence: this.contradiction,
+      amnesia: this.amnesia,
+      divergence: this.divergence,
     };
     this.snapshot = null;
     this.writes = [];

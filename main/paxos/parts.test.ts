@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
-import { Agreement } from './agreement';
+import { DivergenceCheck } from './agreement';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
-import { ballot, batch, founding, member, PAGE_BYTES } from './fixtures';
+import { ballot, batch, bootstrap, member, PAGE_BYTES } from './fixtures';
 import { type JournalRecord, restore } from './journal';
 import { Log } from './log';
 import { entryBytes, type PeerStatus, page } from './messages';
 import { Pace } from './pace';
 import { PeerMemory } from './peerMemory';
-import { ALPHA, HEARTBEAT_MS, PIECE_BYTES, PIECE_MS } from './timing';
+import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
 
 function change(...kiosks: number[]): Value {
@@ -70,21 +70,21 @@ describe('a voter', () => {
 describe('the votes heard from a peer', () => {
   it('only grow, are saved when they do, and are returned as copies', () => {
     const memory = new PeerMemory(new Map());
-    memory.heard(member(2), ZERO_BALLOT, 0);
+    memory.observe(member(2), ZERO_BALLOT, 0);
     expect(memory.of(2)).toHaveLength(0);
-    memory.heard(member(2), ballot(3), 0);
-    memory.heard(member(2), ballot(3), 5);
+    memory.observe(member(2), ballot(3), 0);
+    memory.observe(member(2), ballot(3), 5);
     const told = memory.of(2);
     expect(told).toEqual([{ kiosk: 2, incarnation: 'incarnation2', ballot: ballot(3), slot: 5 }]);
-    expect(memory.unsaved()).toMatchObject([{ t: 'peer', slot: 5 }]);
-    memory.heard(member(2), ballot(2), 4);
-    expect(memory.unsaved()).toEqual([]);
-    memory.heard(member(2), ballot(2), 6);
-    memory.heard(member(2), ballot(4), 1);
+    expect(memory.takeUnsaved()).toMatchObject([{ t: 'peer', slot: 5 }]);
+    memory.observe(member(2), ballot(2), 4);
+    expect(memory.takeUnsaved()).toEqual([]);
+    memory.observe(member(2), ballot(2), 6);
+    memory.observe(member(2), ballot(4), 1);
     expect(memory.of(2)).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
-    expect(memory.unsaved()).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
+    expect(memory.takeUnsaved()).toMatchObject([{ ballot: ballot(4), slot: 6 }]);
     expect(told).toMatchObject([{ ballot: ballot(3), slot: 5 }]);
-    memory.heard(member(3), ballot(1), 0);
+    memory.observe(member(3), ballot(1), 0);
     expect(memory.of(2)).toHaveLength(1);
     expect(memory.all()).toHaveLength(2);
   });
@@ -97,8 +97,8 @@ describe('a state hash that differs from that of a peer', () => {
     const election = { setHash: () => {}, hash: { slot: 64, hash: 'mine' } };
     for (const gone of [true, false]) {
       core.now = 1_000;
-      const agreement = new Agreement(core as unknown as Core, election as unknown as Election);
-      agreement.applied(64, 'mine');
+      const agreement = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
+      agreement.onApplied(64, 'mine');
       agreement.onStatus(two, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
       expect(agreement.verdict()).toBeNull();
       if (gone) agreement.onDisconnected(two);
@@ -110,14 +110,14 @@ describe('a state hash that differs from that of a peer', () => {
 
 function learn(configurations: Configurations, slot: number, value: Value): void {
   const membership = toMembershipEntry(slot, value, configurations.newest);
-  if (membership !== null) configurations.learn(membership);
+  if (membership !== null) configurations.add(membership);
 }
 
 describe('configurations', () => {
   it('govern from ALPHA slots after their own', () => {
     const configurations = new Configurations();
     expect(configurations.governing(1)).toBeNull();
-    learn(configurations, 1, founding(1, 2, 3));
+    learn(configurations, 1, bootstrap(1, 2, 3));
     learn(configurations, 5, change(1, 2, 3, 4));
     expect(configurations.governing(4 + ALPHA)?.members).toHaveLength(3);
     expect(configurations.governing(5 + ALPHA)?.members).toHaveLength(4);
@@ -128,24 +128,24 @@ describe('configurations', () => {
     expect(configurations.removedFrom(member(3))).toBe(30 + ALPHA);
   });
 
-  it('come one at a time, and the founding first', () => {
+  it('come one at a time, and the bootstrap first', () => {
     const configurations = new Configurations();
     learn(configurations, 3, change(1));
     expect(configurations.newest).toBeNull();
-    learn(configurations, 1, founding(1));
+    learn(configurations, 1, bootstrap(1));
     learn(configurations, 2, change(1, 2));
     learn(configurations, 1 + ALPHA, change(1));
     expect(configurations.newest).toMatchObject({ slot: 2, from: 2 + ALPHA });
     const slots = { kind: 'configuration', members: [member(1)], generation: 1 } as const;
-    expect(() => configurations.learn({ ...slots, slot: 1 + ALPHA })).toThrow(/not yet in force/);
+    expect(() => configurations.add({ ...slots, slot: 1 + ALPHA })).toThrow(/not yet in force/);
     learn(configurations, 2 + ALPHA, change(1));
     expect(configurations.newest).toMatchObject({ slot: 2 + ALPHA, members: [member(1)] });
-    expect(() => learn(configurations, 4, founding(1))).toThrow(/only slot 1/);
+    expect(() => learn(configurations, 4, bootstrap(1))).toThrow(/only slot 1/);
   });
 
   it('are replaced by a recovery from the next slot on, even pending ones', () => {
     const configurations = new Configurations();
-    learn(configurations, 1, founding(1, 2, 3));
+    learn(configurations, 1, bootstrap(1, 2, 3));
     learn(configurations, 5, change(1, 2, 3, 4));
     learn(configurations, 9, { kind: 'recovery', generation: 2, members: [member(2)], at: 0 });
     expect(configurations.governing(9)?.members).toHaveLength(3);
@@ -153,7 +153,7 @@ describe('configurations', () => {
     expect(configurations.generation).toBe(2);
     expect(configurations.removedFrom(member(1))).toBe(10);
     const other = new Configurations();
-    learn(other, 1, founding(1));
+    learn(other, 1, bootstrap(1));
     expect(() => learn(other, 2, { kind: 'recovery', generation: 4, members: [member(1)], at: 0 })).toThrow(/generation 4 after 1/);
   });
 });
@@ -161,42 +161,38 @@ describe('configurations', () => {
 describe('the log', () => {
   it('advances the chosen mark only without gaps', () => {
     const log = new Log();
-    log.hold(1, ballot(1), founding(1));
-    log.hold(2, ballot(1), NO_OP);
-    log.hold(3, ballot(1), NO_OP);
+    log.put(1, ballot(1), bootstrap(1));
+    log.put(2, ballot(1), NO_OP);
+    log.put(3, ballot(1), NO_OP);
     log.choose(3);
-    expect(log.chosen).toBe(0);
+    expect(log.commitIndex).toBe(0);
     log.choose(1);
-    expect(log.chosen).toBe(1);
+    expect(log.commitIndex).toBe(1);
     log.choose(2);
-    expect([log.chosen, log.last]).toEqual([3, 3]);
+    expect([log.commitIndex, log.last]).toEqual([3, 3]);
   });
 
   it('never changes a chosen value, or a value within one ballot', () => {
     const log = new Log();
-    log.hold(1, ballot(1), batch('a'));
-    expect(() => log.hold(1, ballot(1), batch('b'))).toThrow(/change its value/);
-    log.hold(1, ballot(2), batch('b'));
+    log.put(1, ballot(1), batch('a'));
+    expect(() => log.put(1, ballot(1), batch('b'))).toThrow(/change its value/);
+    log.put(1, ballot(2), batch('b'));
     log.choose(1);
-    expect(() => log.hold(1, ballot(3), batch('a'))).toThrow(/change its value/);
+    expect(() => log.put(1, ballot(3), batch('a'))).toThrow(/change its value/);
     expect(() => log.choose(2)).toThrow(/nothing is held/);
     // The same value with its keys in another order is no change.
-    log.hold(
-      1,
-      ballot(4),
-      JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value,
-    );
+    log.put(1, ballot(4), JSON.parse('{"commands":[{"clerk":"ann","kiosk":1,"requestId":"b","op":"buy"}],"at":0,"kind":"batch"}') as Value);
   });
 
   it('keeps an entry far above a snapshot without visiting the empty slots between', () => {
     const log = new Log();
     /** Visiting each slot would exceed the test's timeout by a minute. */
     const far = 1_000_000_000;
-    for (const slot of [far, far + 2]) log.hold(slot, ballot(1), NO_OP);
+    for (const slot of [far, far + 2]) log.put(slot, ballot(1), NO_OP);
     log.install({ slot: far - 1, memberships: [] });
     log.choose(far + 2);
     log.choose(far);
-    expect([log.base, log.chosen, log.last, log.get(far)?.value, log.get(far + 1), log.isChosen(far + 2)]).toEqual([
+    expect([log.base, log.commitIndex, log.last, log.get(far)?.value, log.get(far + 1), log.isChosen(far + 2)]).toEqual([
       far - 1,
       far,
       far + 2,
@@ -214,13 +210,13 @@ describe('the journal, folded', () => {
       { t: 'accept', slot: 2, ballot: ballot(5), value: NO_OP, chosen: 1 },
       { t: 'promise', ballot: ballot(4) },
     ];
-    expect(restore([{ t: 'learn', slot: 1, ballot: ballot(0), value: founding(1) }, ...records], null, ZERO_BALLOT).promised).toEqual(
+    expect(restore([{ t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1) }, ...records], null, ZERO_BALLOT).promised).toEqual(
       ballot(5),
     );
   });
 
   it('never loses a promise or a chosen entry when records are added', () => {
-    const records: JournalRecord[] = [{ t: 'learn', slot: 1, ballot: ballot(0), value: founding(1) }];
+    const records: JournalRecord[] = [{ t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1) }];
     for (let slot = 2; slot < 40; slot += 1) {
       if (slot % 7 === 0) records.push({ t: 'promise', ballot: ballot(slot) });
       records.push(
@@ -233,10 +229,10 @@ describe('the journal, folded', () => {
     for (let length = 1; length <= records.length; length += 1) {
       const state = restore(records.slice(0, length), null, ZERO_BALLOT);
       expect(compareBallots(state.promised, before.promised)).toBeGreaterThanOrEqual(0);
-      expect(state.log.chosen).toBeGreaterThanOrEqual(before.log.chosen);
+      expect(state.log.commitIndex).toBeGreaterThanOrEqual(before.log.commitIndex);
       before = state;
     }
-    expect(before.log.chosen).toBe(38);
+    expect(before.log.commitIndex).toBe(38);
   });
 });
 
@@ -263,17 +259,17 @@ describe('pages', () => {
 
 describe('the pace of a transfer', () => {
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
-    const pace = new Pace(5 * PIECE_BYTES);
+    const pace = new Pace(5 * CHUNK_BYTES);
     const asked = [1, 2, 3].map(() => {
-      pace.arrived(PIECE_MS, PIECE_MS);
-      return pace.bytes / PIECE_BYTES;
+      pace.onArrival(CHUNK_MS, CHUNK_MS);
+      return pace.bytes / CHUNK_BYTES;
     });
     expect(asked).toEqual([2, 4, 5]);
-    const givesUp = () => pace.isLate(2 * PIECE_MS, 0);
+    const givesUp = () => pace.isLate(2 * CHUNK_MS, 0);
     expect(givesUp()).toBe(true);
-    pace.failed();
-    expect([pace.bytes, givesUp()]).toEqual([PIECE_BYTES, false]);
-    pace.arrived(PIECE_MS, 0);
-    expect([pace.bytes, givesUp()]).toEqual([PIECE_BYTES, true]);
+    pace.onTimeout();
+    expect([pace.bytes, givesUp()]).toEqual([CHUNK_BYTES, false]);
+    pace.onArrival(CHUNK_MS, 0);
+    expect([pace.bytes, givesUp()]).toEqual([CHUNK_BYTES, true]);
   });
 });

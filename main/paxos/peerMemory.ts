@@ -1,6 +1,6 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import { type VoterKey, voterKey } from './configurations';
-import type { JournalRecord, Remembered } from './journal';
+import type { JournalRecord, ObservedVote } from './journal';
 import type { Identity } from './values';
 
 /**
@@ -10,9 +10,9 @@ import type { Identity } from './values';
 export class PeerMemory {
   private readonly dirty = new Set<VoterKey>();
 
-  constructor(private readonly known: Map<VoterKey, Remembered>) {}
+  constructor(private readonly known: Map<VoterKey, ObservedVote>) {}
 
-  heard(from: Identity, ballot: Ballot, slot: Slot): void {
+  observe(from: Identity, ballot: Ballot, slot: Slot): void {
     const key = voterKey(from);
     const before = this.known.get(key);
     const higher = compareBallots(ballot, before?.ballot ?? ZERO_BALLOT) > 0;
@@ -26,17 +26,17 @@ export class PeerMemory {
   }
 
   /** Records to save what changed. Once in a while is enough: this check may miss a loss, and other checks exist. */
-  unsaved(): JournalRecord[] {
+  takeUnsaved(): JournalRecord[] {
     const records = [...this.dirty].map((key): JournalRecord => ({ t: 'peer', ...this.known.get(key)! }));
     this.dirty.clear();
     return records;
   }
 
-  all(): readonly Remembered[] {
+  all(): readonly ObservedVote[] {
     return [...this.known.values()];
   }
 
-  of(kiosk: KioskId): readonly Remembered[] {
-    return this.all().flatMap((remembered) => (remembered.kiosk === kiosk ? [{ ...remembered }] : []));
+  of(kiosk: KioskId): readonly ObservedVote[] {
+    return this.all().flatMap((vote) => (vote.kiosk === kiosk ? [{ ...vote }] : []));
   }
 }

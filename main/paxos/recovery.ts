@@ -8,19 +8,19 @@ import { commandsIn, NO_OP, type Recovery, type Value } from './values';
  * The operator recovers a site that has lost its majority for good. This kiosk treats everything it holds as chosen, and begins a
  * new generation in which it alone decides. Entries that only other kiosks knew are lost.
  */
-export function recovered(core: Core, details: Pick<Recovery, 'at'>): void {
-  invariant(core.founded, 'a site that was never opened has nothing to recover');
+export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
+  invariant(core.bootstrapped, 'a site that was never opened has nothing to recover');
   const { log, config } = core;
   const ballot = core.nextBallot();
   core.promise(ballot);
   const learn = (slot: number, value: Value) => {
-    log.hold(slot, ballot, value);
+    log.put(slot, ballot, value);
     core.write({ t: 'learn', slot, ballot, value });
     log.choose(slot);
   };
   const { last } = log;
-  for (let slot = log.chosen + 1; slot <= last; slot += 1) {
-    learn(slot, undecided(core, slot));
+  for (let slot = log.commitIndex + 1; slot <= last; slot += 1) {
+    learn(slot, salvage(core, slot));
   }
   const recovery: Recovery = {
     kind: 'recovery',
@@ -36,23 +36,23 @@ export function recovered(core: Core, details: Pick<Recovery, 'at'>): void {
  * What to keep of an entry that may or may not have been chosen. Membership changes are dropped. So are sales and holds that this
  * kiosk never answered: if the majority is still alive, it has sold those tickets to others.
  */
-function undecided(core: Core, slot: Slot): Value {
-  const held = core.log.get(slot);
-  if (held === undefined || held.value.kind === 'configuration') return NO_OP;
-  if (held.value.kind !== 'batch' || !sameIdentity(held.ballot, core.config.self)) return held.value;
-  const commands = held.value.commands.filter(
-    (command) => !core.config.discardsOnRecovery(command) || !core.unanswered.has(command.requestId),
+function salvage(core: Core, slot: Slot): Value {
+  const stored = core.log.get(slot);
+  if (stored === undefined || stored.value.kind === 'configuration') return NO_OP;
+  if (stored.value.kind !== 'batch' || !sameIdentity(stored.ballot, core.config.self)) return stored.value;
+  const commands = stored.value.commands.filter(
+    (command) => !core.config.discardsOnRecovery(command) || !core.unacknowledged.has(command.requestId),
   );
-  return commands.length === 0 ? NO_OP : { ...held.value, commands };
+  return commands.length === 0 ? NO_OP : { ...stored.value, commands };
 }
 
 /** Notes which sales a leader never answered when it lost its majority. The note is kept over a restart. */
-export function rememberUnanswered(core: Core): void {
-  const { log, config, pending, unanswered } = core;
-  for (let slot = log.chosen + 1; slot <= log.last; slot += 1) {
-    const held = log.get(slot);
-    if (held === undefined || !sameIdentity(held.ballot, config.self)) continue;
-    for (const command of commandsIn(held.value)) {
+export function noteUnacknowledged(core: Core): void {
+  const { log, config, pending, unacknowledged: unanswered } = core;
+  for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {
+    const stored = log.get(slot);
+    if (stored === undefined || !sameIdentity(stored.ballot, config.self)) continue;
+    for (const command of commandsIn(stored.value)) {
       unanswered.add(command.requestId);
       if (command.kiosk !== config.self.kiosk || pending.has(command.requestId)) continue;
       pending.set(command.requestId, command);

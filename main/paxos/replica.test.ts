@@ -11,10 +11,10 @@ function peer(kiosk: number): Peer {
   return { ...member(kiosk), supports: 1, remembers: null };
 }
 
-function config(kiosk: number, founders: readonly number[]): ReplicaConfig {
+function config(kiosk: number, initialMembers: readonly number[]): ReplicaConfig {
   return {
     self: member(kiosk),
-    founders,
+    initialMembers,
     firstRound: 0,
     random: () => 0.5,
     cancels: (command) => ('target' in command ? String(command.target) : null),
@@ -37,8 +37,8 @@ class Site {
   readonly stopped = new Map<number, StateHash>();
 
   constructor(
-    readonly founders: readonly number[],
-    kiosks = founders,
+    readonly initialMembers: readonly number[],
+    kiosks = initialMembers,
   ) {
     for (const kiosk of kiosks) this.start(kiosk);
   }
@@ -47,7 +47,10 @@ class Site {
     const journal = this.journals.get(kiosk) ?? [];
     this.journals.set(kiosk, journal);
     this.applied.set(kiosk, []);
-    this.replicas.set(kiosk, new Replica(config(kiosk, this.founders), { snapshot: null, promised: ZERO_BALLOT, records: [...journal] }));
+    this.replicas.set(
+      kiosk,
+      new Replica(config(kiosk, this.initialMembers), { snapshot: null, promised: ZERO_BALLOT, records: [...journal] }),
+    );
     for (const other of this.replicas.keys()) {
       if (other === kiosk) continue;
       this.step(kiosk, { type: 'connected', peer: peer(other) });
@@ -109,7 +112,7 @@ describe('a replica', () => {
     site.run(500);
     for (const kiosk of [1, 2, 3]) expect(site.sold(kiosk).sort()).toEqual(['r1', 'r2', 'r3']);
     expect(site.applied.get(1)).toEqual(site.applied.get(2));
-    expect(site.replicas.get(1)!.view(site.now).waiting).toBeNull();
+    expect(site.replicas.get(1)!.view(site.now).bootstrap).toBeNull();
   });
 
   it('serves applied entries in a page of the log', () => {
@@ -146,16 +149,21 @@ describe('a replica', () => {
     site.run(500);
     const leader = site.leader()!;
     const before = site.replicas.get(leader)!.view(site.now);
-    expect(before).toMatchObject({ selling: true, majority: true });
+    expect(before).toMatchObject({ canPropose: true, majority: true });
     site.now += 100;
     site.step(leader, { type: 'tick' });
     const asked = site.queue.splice(0);
     site.step(leader, { type: 'slept' });
-    expect(site.replicas.get(leader)!.view(site.now)).toMatchObject({ role: 'candidate', selling: false, majority: false, leader: null });
+    expect(site.replicas.get(leader)!.view(site.now)).toMatchObject({
+      role: 'candidate',
+      canPropose: false,
+      majority: false,
+      leader: null,
+    });
     // Answers to its earlier rounds still arrive, and prove nothing now.
     for (const { to, message } of asked)
       if (message.t === 'ping') site.step(leader, { type: 'message', from: member(to), message: { ...message, t: 'pong' } });
-    expect(site.replicas.get(leader)!.view(site.now)).toMatchObject({ selling: false, majority: false });
+    expect(site.replicas.get(leader)!.view(site.now)).toMatchObject({ canPropose: false, majority: false });
     site.step(leader, { type: 'propose', command: buy('awake', leader) });
     site.run(500);
     expect(site.leader()).toBeDefined();
@@ -177,7 +185,7 @@ describe('a replica', () => {
     site.run(500);
     const leader = site.leader()!;
     const [follower, other] = [1, 2, 3].filter((kiosk) => kiosk !== leader) as [number, number];
-    const slots = [0, 1, 2].map((index) => site.replicas.get(leader)!.view(site.now).chosen + 1 + index);
+    const slots = [0, 1, 2].map((index) => site.replicas.get(leader)!.view(site.now).commitIndex + 1 + index);
     for (const slot of slots) site.step(leader, { type: 'propose', command: buy(`long${slot}`, leader, 'x'.repeat(PAGE_BYTES)) });
     site.queue.splice(0);
     site.step(leader, { type: 'connected', peer: peer(follower) });
@@ -214,25 +222,25 @@ describe('a replica', () => {
   it('leads again without touching a slot that was chosen early, and does not resend one that it learned by a page', () => {
     const site = new Site([1, 2]);
     site.run(500);
-    const { ballot, chosen } = site.replicas.get(1)!.view(site.now);
+    const { ballot, commitIndex } = site.replicas.get(1)!.view(site.now);
     expect(site.leader()).toBe(1);
     const accepts = () => site.queue.splice(0).flatMap(({ to, message }) => (to === 2 && message.t === 'accept' ? [message] : []));
     for (const id of ['first', 'second']) site.step(1, { type: 'propose', command: buy(id) });
     const [first, second] = accepts();
     site.step(2, { type: 'message', from: member(1), message: second! });
-    site.step(1, { type: 'message', from: member(2), message: { t: 'accepted', ballot, slots: [chosen + 2] } });
+    site.step(1, { type: 'message', from: member(2), message: { t: 'accepted', ballot, slots: [commitIndex + 2] } });
     site.step(1, { type: 'slept' });
     site.run(500);
     expect(site.leader()).toBe(1);
     expect([site.sold(1), site.stopped.size]).toEqual([['first', 'second'], 0]);
-    expect(first!.entries[0]!.slot).toBe(chosen + 1);
+    expect(first!.entries[0]!.slot).toBe(commitIndex + 1);
     site.step(1, { type: 'propose', command: buy('third') });
     const [third] = accepts();
     const entries = third!.entries.map((entry) => ({ ...entry, ballot: third!.ballot }));
     site.step(1, {
       type: 'message',
       from: member(2),
-      message: { t: 'log-page', generation: 1, recovery: '', entries, chosen: chosen + 3 },
+      message: { t: 'log-page', generation: 1, recovery: '', entries, chosen: commitIndex + 3 },
     });
     accepts();
     site.now += 200;
@@ -243,9 +251,10 @@ describe('a replica', () => {
   it('confirms that it holds the log up to a slot only once all of it is chosen here', () => {
     const site = new Site([1, 2]);
     site.run(500);
-    const { ballot, chosen } = site.replicas.get(2)!.view(site.now);
-    for (const slot of [chosen + 1, chosen]) site.step(2, { type: 'message', from: member(1), message: { t: 'hold', ballot, slot } });
-    expect(site.queue.flatMap(({ message }) => (message.t === 'held' ? [message.slot] : []))).toEqual([chosen]);
+    const { ballot, commitIndex } = site.replicas.get(2)!.view(site.now);
+    for (const slot of [commitIndex + 1, commitIndex])
+      site.step(2, { type: 'message', from: member(1), message: { t: 'hold', ballot, slot } });
+    expect(site.queue.flatMap(({ message }) => (message.t === 'held' ? [message.slot] : []))).toEqual([commitIndex]);
   });
 
   it('saves the votes heard from peers once a second, whatever the traffic', () => {
@@ -276,10 +285,10 @@ describe('a replica', () => {
     const site = new Site([1, 2, 3], [1, 2, 3, 4]);
     site.run(500);
     const leader = site.leader()!;
-    const { ballot, chosen } = site.replicas.get(4)!.view(site.now);
+    const { ballot, commitIndex } = site.replicas.get(4)!.view(site.now);
     const older = site.replicas.get(leader)!.view(site.now).ballot;
     expect(ballot).toEqual(ZERO_BALLOT);
-    const slot = chosen + 1;
+    const slot = commitIndex + 1;
     const newer = { ...older, round: older.round + 5, kiosk: 2, incarnation: 'incarnation2' };
     const entry = { slot, ballot: newer, value: { kind: 'batch' as const, at: 0, commands: [buy('newer')] } };
     site.step(4, {
@@ -290,7 +299,7 @@ describe('a replica', () => {
     expect(site.sold(4)).toEqual(['newer']);
     // The old leader was cut off when it was replaced, and still proposes its own value.
     const late = [{ slot, value: { kind: 'batch' as const, at: 0, commands: [buy('older')] } }];
-    site.step(4, { type: 'message', from: member(leader), message: { t: 'accept', ballot: older, chosen, entries: late } });
+    site.step(4, { type: 'message', from: member(leader), message: { t: 'accept', ballot: older, chosen: commitIndex, entries: late } });
     expect(site.queue.filter(({ from, message }) => from === 4 && message.t === 'accepted')).toEqual([]);
     expect(site.sold(4)).toEqual(['newer']);
   });
@@ -306,7 +315,7 @@ describe('a replica', () => {
     }
     // This one reaches only its own journal.
     site.step(leader, { type: 'propose', command: buy('dark', leader) });
-    const replica = new Replica(config(leader, site.founders), {
+    const replica = new Replica(config(leader, site.initialMembers), {
       snapshot: null,
       promised: ZERO_BALLOT,
       // At a follower, the commands of its clients are journaled before the log has them.
@@ -434,7 +443,7 @@ describe('a replica', () => {
     site.step(leader, { type: 'read', id: 'alone' });
     site.run(2_000);
     expect(site.reads).not.toContain('alone');
-    expect(site.replicas.get(leader)!.view(site.now).selling).toBe(false);
+    expect(site.replicas.get(leader)!.view(site.now).canPropose).toBe(false);
     expect(site.leader()).not.toBe(leader);
   });
 
@@ -474,7 +483,7 @@ describe('a replica', () => {
     site.step(5, { type: 'propose', command: buy('last', 5) });
     site.run(1_000);
     expect(site.sold(4)).toEqual(['with4', 'with5', 'last']);
-    expect(site.replicas.get(4)!.view(site.now)).toMatchObject({ inForce: true, selling: true });
+    expect(site.replicas.get(4)!.view(site.now)).toMatchObject({ inForce: true, canPropose: true });
   });
 
   it('shrinks to one kiosk, which still sells after a restart', () => {
@@ -515,7 +524,7 @@ describe('a replica', () => {
     site.stop(4);
     journal.splice(journal.findIndex((record) => record.t === 'learn') + 1);
     site.start(4);
-    expect(site.replicas.get(4)!.view(site.now)).toMatchObject({ chosen: 1, generation, recovery });
+    expect(site.replicas.get(4)!.view(site.now)).toMatchObject({ commitIndex: 1, generation, recovery });
     site.run(1_000);
     expect(site.sold(4)).toEqual(['before', 'after']);
   });

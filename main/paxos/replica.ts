@@ -1,23 +1,23 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { Acceptor } from './acceptor';
-import { Agreement } from './agreement';
-import { Founding } from './bootstrap';
+import { DivergenceCheck } from './agreement';
+import { Bootstrapper } from './bootstrap';
 import { CatchUp } from './catchUp';
 import { type ReplicaConfig, withDefaults } from './config';
 import { isMember, type MembershipEntry } from './configurations';
 import { Core } from './core';
 import { Election } from './election';
 import type { Input, Peer, Ready } from './io';
-import { type JournalRecord, type PersistedState, type Remembered, restore } from './journal';
+import { type JournalRecord, type ObservedVote, type PersistedState, restore } from './journal';
 import { Leadership } from './leadership';
 import type { LogStart } from './log';
 import type { Message, MessageOf, PeerStatus } from './messages';
-import { recovered, rememberUnanswered } from './recovery';
+import { forceRecovery, noteUnacknowledged } from './recovery';
 import { Routing } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
-import { MEMORY_MS, type Millis, QUIET_TICK_MS, TICK_MS } from './timing';
+import { IDLE_TICK_MS, type Millis, SAVE_VOTES_MS, TICK_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
 import { WorkQueue } from './workQueue';
@@ -35,18 +35,18 @@ export class Replica<A extends App = App> {
   private readonly election: Election;
   private readonly acceptor: Acceptor;
   private readonly catchUp: CatchUp;
-  private readonly founding: Founding;
+  private readonly bootstrapper: Bootstrapper;
   private readonly work: WorkQueue;
   private readonly routing: Routing;
-  private readonly agreement: Agreement;
+  private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
   private leadership: Leadership | null = null;
   /** Peers that this run has linked with. */
   private readonly met = new Set<KioskId>();
   /** Entries up to here were given to the application. */
   private takenTo: Slot = 0;
-  private wasContent = false;
-  private rememberedAt: Millis = Number.NEGATIVE_INFINITY;
+  private hadHealthyLeader = false;
+  private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
   /** @param memberships those in the snapshot */
   constructor(
@@ -70,10 +70,10 @@ export class Replica<A extends App = App> {
     this.snapshots = new SnapshotExchange(this.core, this.election);
     if (snapshot !== null) this.snapshots.offer(snapshot);
     this.catchUp = new CatchUp(this.core, this.election, this.snapshots);
-    this.founding = new Founding(this.core, this.election);
+    this.bootstrapper = new Bootstrapper(this.core, this.election);
     this.work = new WorkQueue(this.core, this.election);
     this.routing = new Routing(this.core, this.election, this.catchUp, this.work);
-    this.agreement = new Agreement(this.core, this.election);
+    this.divergence = new DivergenceCheck(this.core, this.election);
   }
 
   /** Handles inputs in order, at a time `now` that never goes back. */
@@ -81,23 +81,23 @@ export class Replica<A extends App = App> {
     invariant(now >= this.core.now, `time went back from ${this.core.now} to ${now}`);
     this.core.now = now;
     for (const input of inputs) this.handle(input as Input);
-    this.settle();
+    this.advance();
   }
 
   /** What the engine has to do now. Each item is returned once. */
   take(): Ready<A> {
     const committed: Entry[] = [];
-    while (this.takenTo < this.core.log.chosen && committed.length < COMMITTED_MAX) {
+    while (this.takenTo < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
       this.takenTo += 1;
-      const held = this.core.log.get(this.takenTo);
-      invariant(held !== undefined, `chosen slot ${this.takenTo} is not held`);
-      committed.push({ slot: this.takenTo, ballot: held.ballot, value: held.value });
-      for (const command of commandsIn(held.value)) {
-        this.routing.applied(command.requestId);
-        this.work.applied(command);
+      const stored = this.core.log.get(this.takenTo);
+      invariant(stored !== undefined, `chosen slot ${this.takenTo} is not held`);
+      committed.push({ slot: this.takenTo, ballot: stored.ballot, value: stored.value });
+      for (const command of commandsIn(stored.value)) {
+        this.routing.onCommitted(command.requestId);
+        this.work.onCommitted(command);
         // Whatever the result, the cancelled request has its outcome now.
         const cancelled = this.core.config.cancels(command);
-        if (cancelled !== null) this.routing.applied(cancelled);
+        if (cancelled !== null) this.routing.onCommitted(cancelled);
       }
     }
     return this.core.out.take(committed) as Ready<A>;
@@ -115,7 +115,7 @@ export class Replica<A extends App = App> {
 
   /** Time until the next tick; longer while nobody uses the site. */
   get tickMs(): Millis {
-    return this.election.quiet ? QUIET_TICK_MS : TICK_MS;
+    return this.election.idle ? IDLE_TICK_MS : TICK_MS;
   }
 
   /** The time in which a peer almost always answers a small message; 0 if unknown. */
@@ -124,31 +124,31 @@ export class Replica<A extends App = App> {
   }
 
   /** The time that the site agrees on, in ms since 1970. */
-  get siteTime(): number {
+  get clusterTime(): number {
     return this.election.time.now;
   }
 
   /** Commands of this kiosk reach a serving leader. */
-  get selling(): boolean {
+  get canPropose(): boolean {
     return this.isReady && this.routing.reachesLeader;
   }
 
   /** The leader is gone, and a majority will soon elect another one. */
   get electing(): boolean {
-    return this.isReady && !this.routing.reachesLeader && this.election.majority();
+    return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
   }
 
   private get isReady(): boolean {
-    return this.core.founded && !this.core.holdsBack && this.catchUp.lag === 0;
+    return this.core.bootstrapped && !this.core.suspended && this.catchUp.lag === 0;
   }
 
   view(now: Millis): ReplicaView<A> {
-    const { core, election, founding, catchUp, leadership, selling } = this;
-    return buildView({ core, election, founding, catchUp, leadership }, selling, now) as ReplicaView<A>;
+    const { core, election, bootstrapper, catchUp, leadership, canPropose } = this;
+    return buildView({ core, election, bootstrapper, catchUp, leadership }, canPropose, now) as ReplicaView<A>;
   }
 
   private handle(input: Input): void {
-    if (isUse(input)) this.election.touched();
+    if (isActivity(input)) this.election.onActivity();
     switch (input.type) {
       case 'tick':
         this.tick();
@@ -189,7 +189,7 @@ export class Replica<A extends App = App> {
         this.onInstalled(input.start);
         return;
       case 'save-commit-index':
-        this.acceptor.saveChosen(this.core.log.chosen);
+        this.acceptor.saveCommitIndex(this.core.log.commitIndex);
         return;
       case 'history':
         this.core.firstSlot = input.firstSlot;
@@ -197,14 +197,14 @@ export class Replica<A extends App = App> {
       case 'recover': {
         const { type: _, ...details } = input;
         this.stepDown();
-        recovered(this.core, details);
+        forceRecovery(this.core, details);
         return;
       }
       case 'slept':
-        this.election.forget();
+        this.election.resetReachability();
         return;
       case 'suspend':
-        this.core.hasOtherLog = input.on;
+        this.core.suspendedByApp = input.on;
         return;
       case 'leave':
         this.core.leaving = true;
@@ -215,7 +215,7 @@ export class Replica<A extends App = App> {
   private onMessage(from: Identity, message: Message): void {
     // Ignore late messages of an old link: only the linked incarnation is heard.
     if (this.election.linked(from) === undefined) return;
-    if (this.core.holdsBack && message.t !== 'ping' && message.t !== 'pong') return;
+    if (this.core.suspended && message.t !== 'ping' && message.t !== 'pong') return;
     switch (message.t) {
       case 'ping':
         this.election.onPing(from, message.round, message.status);
@@ -234,7 +234,7 @@ export class Replica<A extends App = App> {
         this.onAccept(from, message);
         return;
       case 'accepted':
-        this.core.peers.heard(from, message.ballot, Math.max(...message.slots));
+        this.core.peers.observe(from, message.ballot, Math.max(...message.slots));
         this.leadership?.onAccepted(from, message);
         return;
       case 'reject':
@@ -244,15 +244,15 @@ export class Replica<A extends App = App> {
         this.catchUp.onCommit(from, message.ballot, message.chosen);
         return;
       case 'hold':
-        if (this.core.founded) this.acceptor.onHold(from, message);
+        if (this.core.bootstrapped) this.acceptor.onBarrier(from, message);
         return;
       case 'held':
-        this.leadership?.onHeld(from, message);
+        this.leadership?.onBarrierAck(from, message);
         return;
       case 'log-request':
         // Send the log only if it is in use or the peer decides a slot: the site may sell from another log, and a new kiosk must
         // not learn the wrong one.
-        if (this.selling || this.isNeeded(from)) this.catchUp.onRequest(from, message);
+        if (this.canPropose || this.isVotingMember(from)) this.catchUp.onRequest(from, message);
         return;
       case 'log-page':
         // An entry was chosen above this leader's ballot, so the leadership is over. Other kiosks may hold another value in its
@@ -265,9 +265,9 @@ export class Replica<A extends App = App> {
         return;
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
-        this.core.frozen = this.snapshots.installing;
+        this.core.installing = this.snapshots.installing;
         // A snapshot does not say in which ballots its slots were chosen: they may be above this leader's.
-        if (this.core.frozen && this.leadership?.serves) this.stepDown();
+        if (this.core.installing && this.leadership?.serves) this.stepDown();
         return;
       case 'forward':
         this.routing.onForward(message);
@@ -279,43 +279,43 @@ export class Replica<A extends App = App> {
         this.routing.onReadIndex(message.id, message.index);
         return;
       case 'sign':
-        this.founding.onSign(from, message.founding);
+        this.bootstrapper.onSign(from, message.founding);
         return;
       case 'hand-over':
         this.catchUp.onCommit(from, message.ballot, message.chosen);
-        if (sameBallot(message.ballot, this.core.promised) && this.mayLead() && this.election.majority()) this.campaign();
+        if (sameBallot(message.ballot, this.core.promised) && this.mayLead() && this.election.reachesMajority()) this.campaign();
         return;
     }
   }
 
   /** Runs after every input: found the site, start or end a leadership, propose, forward. */
-  private settle(): void {
-    this.founding.advance();
+  private advance(): void {
+    this.bootstrapper.advance();
     this.leadership?.onDurable();
     if (this.leadership !== null && !this.keepsLeading()) {
-      if (this.leadership.stuck) this.election.failed();
+      if (this.leadership.timedOut) this.election.onCampaignFailed();
       this.stepDown();
     }
-    if (this.leadership === null && this.election.shouldTakeOver()) this.campaign();
+    if (this.leadership === null && this.election.shouldCampaign()) this.campaign();
     this.leadership?.advance();
     this.routing.advance();
     // Propose at once what waited for this kiosk to lead.
     if (this.work.hasWork) this.leadership?.advance();
-    for (const { id, from, index } of this.work.confirmed()) {
+    for (const { id, from, index } of this.work.takeConfirmedReads()) {
       if (from === this.core.config.self.kiosk) this.routing.onReadIndex(id, index);
       else {
         this.leadership?.announceTo(from);
         this.core.out.send(from, { t: 'read-index', id, index });
       }
     }
-    const verdict = this.agreement.verdict();
-    if (verdict?.kind === 'wrong') this.core.out.reportContradiction(verdict.own);
+    const verdict = this.divergence.verdict();
+    if (verdict?.kind === 'wrong') this.core.out.reportDivergence(verdict.own);
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
-    if (this.core.holdsBack) this.stepDown();
-    const content = this.election.content();
+    if (this.core.suspended) this.stepDown();
+    const healthy = this.election.hasHealthyLeader();
     // Tell the others: they may wait for this kiosk to be discontent before they take over.
-    if (this.wasContent && !content) this.election.announce();
-    this.wasContent = content;
+    if (this.hadHealthyLeader && !healthy) this.election.announce();
+    this.hadHealthyLeader = healthy;
   }
 
   private tick(): void {
@@ -324,21 +324,21 @@ export class Replica<A extends App = App> {
     this.leadership?.tick();
     this.catchUp.tick();
     this.snapshots.tick();
-    if (this.core.now - this.rememberedAt < MEMORY_MS) return;
-    this.rememberedAt = this.core.now;
-    for (const record of this.core.peers.unsaved()) this.core.write(record);
+    if (this.core.now - this.votesSavedAt < SAVE_VOTES_MS) return;
+    this.votesSavedAt = this.core.now;
+    for (const record of this.core.peers.takeUnsaved()) this.core.write(record);
   }
 
   private onStatus(from: Identity, status: PeerStatus): void {
-    this.agreement.onStatus(from, status);
+    this.divergence.onStatus(from, status);
     this.onHigherPromise(from, status.promised);
     if (status.claims && status.promised.kiosk === from.kiosk) this.catchUp.onCommit(from, status.promised, status.chosen);
   }
 
   private onDisconnected(kiosk: KioskId): void {
     const neighbour = this.election.neighbour(kiosk);
-    if (neighbour !== undefined) this.agreement.onDisconnected(neighbour.peer);
-    this.election.disconnected(kiosk);
+    if (neighbour !== undefined) this.divergence.onDisconnected(neighbour.peer);
+    this.election.onDisconnected(kiosk);
     this.leadership?.onDisconnected(kiosk);
     this.catchUp.onDisconnected(kiosk);
     this.snapshots.onDisconnected(kiosk);
@@ -346,66 +346,66 @@ export class Replica<A extends App = App> {
 
   private onApplied(slot: Slot, hash: string | undefined): void {
     invariant(
-      slot >= this.core.applied && slot <= this.core.log.chosen,
-      `applied ${slot} is not between ${this.core.applied} and chosen ${this.core.log.chosen}`,
+      slot >= this.core.applied && slot <= this.core.log.commitIndex,
+      `applied ${slot} is not between ${this.core.applied} and chosen ${this.core.log.commitIndex}`,
     );
     this.core.applied = slot;
-    if (hash !== undefined) this.agreement.applied(slot, hash);
+    if (hash !== undefined) this.divergence.onApplied(slot, hash);
   }
 
   private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {
-    this.core.peers.heard(from, message.ballot, 0);
+    this.core.peers.observe(from, message.ballot, 0);
     // Nobody votes before the founding.
-    if (!this.core.founded) return;
+    if (!this.core.bootstrapped) return;
     if (this.leadership?.isBelow(message.ballot)) this.stepDown();
-    if (this.acceptor.onPrepare(from, message)) this.election.claimed(from);
+    if (this.acceptor.onPrepare(from, message)) this.election.onClaim(from);
   }
 
   private onPromise(from: Identity, message: MessageOf<'promise'>): void {
-    this.core.peers.heard(from, message.ballot, 0);
+    this.core.peers.observe(from, message.ballot, 0);
     this.leadership?.onPromise(from, message);
-    if (message.chosen > this.core.log.chosen) this.catchUp.ask(from.kiosk);
+    if (message.chosen > this.core.log.commitIndex) this.catchUp.requestPage(from.kiosk);
   }
 
   private onAccept(from: Identity, message: MessageOf<'accept'>): void {
-    if (!this.core.founded) {
-      this.catchUp.ask(from.kiosk);
+    if (!this.core.bootstrapped) {
+      this.catchUp.requestPage(from.kiosk);
       return;
     }
     if (this.leadership?.isBelow(message.ballot)) this.stepDown();
     if (!this.acceptor.onAccept(from, message)) return;
-    this.election.claimed(from);
+    this.election.onClaim(from);
     this.catchUp.onCommit(from, message.ballot, message.chosen);
   }
 
   private onReject(from: Identity, message: MessageOf<'reject'>): void {
-    this.core.sawRound(message.promised);
+    this.core.observeRound(message.promised);
     this.onHigherPromise(from, message.promised);
   }
 
   /** A member has promised a higher ballot, so this leadership is over. Other kiosks have no say. */
   private onHigherPromise(from: Identity, promised: Ballot): void {
-    if (this.leadership?.isBelow(promised) === true && this.isNeeded(from)) this.stepDown();
+    if (this.leadership?.isBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
   }
 
   /** It decides the next slot or a later one. */
-  private isNeeded(from: Identity): boolean {
-    const open = this.core.log.configurations.governingFrom(this.core.log.chosen + 1);
+  private isVotingMember(from: Identity): boolean {
+    const open = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
     return open.some(({ members }) => isMember(members, from));
   }
 
   private mayLead(): boolean {
-    return this.core.founded && this.core.isVoter && !this.core.leaving && this.leadership === null;
+    return this.core.bootstrapped && this.core.isVoter && !this.core.leaving && this.leadership === null;
   }
 
   private keepsLeading(): boolean {
     const { core, leadership } = this;
     if (leadership === null) return false;
     // A leader without a majority steps down, and so does a campaign that takes too long.
-    if (!this.election.majority() || leadership.stuck) return false;
-    if (leadership.removed || ((core.leaving || this.givesWay()) && leadership.idle)) {
+    if (!this.election.reachesMajority() || leadership.timedOut) return false;
+    if (leadership.removed || ((core.leaving || this.shouldYield()) && leadership.idle)) {
       const successor = this.successor();
-      if (successor !== undefined) leadership.askToTakeOver(successor.kiosk);
+      if (successor !== undefined) leadership.sendHandOver(successor.kiosk);
       return false;
     }
     return true;
@@ -429,9 +429,9 @@ export class Replica<A extends App = App> {
    * The disk is slow or the clock wrong, and a member is reached that says that its own is not. That one will keep leading, even if
    * kiosks that know different clocks disagree about whose are wrong.
    */
-  private givesWay(): boolean {
+  private shouldYield(): boolean {
     const { core, election } = this;
-    if (!core.slow && !election.time.isWrong) return false;
+    if (!core.hasSlowDisk && !election.time.isWrong) return false;
     return election
       .all()
       .some(
@@ -439,7 +439,7 @@ export class Replica<A extends App = App> {
           election.reaches(other) &&
           isMember(core.voters, other.peer) &&
           other.status?.slow === false &&
-          (core.slow || !other.status.wrongClock),
+          (core.hasSlowDisk || !other.status.wrongClock),
       );
   }
 
@@ -448,14 +448,16 @@ export class Replica<A extends App = App> {
     const { remembers } = peer;
     // At the first handshake of this run the peer tells of votes from earlier runs only, so compare them with what the disk had at
     // the start.
-    const has = this.met.has(peer.kiosk) ? { ballot: core.promised, slot: Math.max(core.found.slot, core.lastVoted) } : core.found;
+    const stored = this.met.has(peer.kiosk)
+      ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
+      : core.atStartup;
     this.met.add(peer.kiosk);
-    if (remembers !== null && (compareBallots(remembers.ballot, has.ballot) > 0 || remembers.slot > has.slot)) {
-      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored: has });
+    if (remembers !== null && (compareBallots(remembers.ballot, stored.ballot) > 0 || remembers.slot > stored.slot)) {
+      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored: stored });
       return;
     }
-    election.connected(peer);
-    this.founding.onConnected(peer.kiosk);
+    election.onConnected(peer);
+    this.bootstrapper.onConnected(peer.kiosk);
     this.leadership?.onConnected(peer.kiosk);
   }
 
@@ -463,24 +465,24 @@ export class Replica<A extends App = App> {
   private onSnapshot(snapshot: Snapshot): void {
     const { core } = this;
     this.snapshots.offer(snapshot);
-    core.log.dropTo(Math.max(core.log.base, snapshot.slot - core.config.keptSlots));
+    core.log.compact(Math.max(core.log.base, snapshot.slot - core.config.keptSlots));
     for (const [id, command] of core.pending) {
-      if (core.config.isAnswered(command)) core.pending.delete(id);
+      if (core.config.hasResult(command)) core.pending.delete(id);
       else core.write({ t: 'pending', command });
     }
     if (core.learnedLog.generation > core.log.configurations.generation) core.write({ t: 'follow', ...core.learnedLog });
-    for (const remembered of core.peers.all()) core.write({ t: 'peer', ...remembered });
+    for (const vote of core.peers.all()) core.write({ t: 'peer', ...vote });
   }
 
   private onInstalled(start: LogStart): void {
     const { core } = this;
     core.log.install(start);
     core.applied = start.slot;
-    core.chosenHeld = Math.max(core.chosenHeld, start.slot);
-    core.frozen = false;
+    core.savedCommitIndex = Math.max(core.savedCommitIndex, start.slot);
+    core.installing = false;
     this.takenTo = start.slot;
-    this.snapshots.installed();
-    for (const [id, command] of core.pending) if (core.config.isAnswered(command)) this.routing.applied(id);
+    this.snapshots.onInstalled();
+    for (const [id, command] of core.pending) if (core.config.hasResult(command)) this.routing.onCommitted(id);
   }
 
   /**
@@ -488,13 +490,13 @@ export class Replica<A extends App = App> {
    * its removal is in force, since its vote may be needed for that.
    */
   fencedFrom(identity: Identity): Slot | null {
-    const { configurations, chosen } = this.core.log;
+    const { configurations, commitIndex } = this.core.log;
     const from = configurations.removedFrom(identity) ?? configurations.fencedFrom(identity.kiosk);
-    return from !== null && chosen >= from ? from : null;
+    return from !== null && commitIndex >= from ? from : null;
   }
 
   /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
-  remembers(kiosk: KioskId): readonly Remembered[] {
+  observedVotes(kiosk: KioskId): readonly ObservedVote[] {
     return this.core.peers.of(kiosk);
   }
 
@@ -502,12 +504,12 @@ export class Replica<A extends App = App> {
     const ballot = this.core.nextBallot();
     this.leadership = new Leadership(this.core, this.election, this.work, ballot);
     this.work.lead(this.leadership);
-    this.election.settled();
+    this.election.onCampaignStarted();
   }
 
   private stepDown(): void {
     if (this.leadership === null) return;
-    if (!this.election.majority()) rememberUnanswered(this.core);
+    if (!this.election.reachesMajority()) noteUnacknowledged(this.core);
     this.leadership = null;
     this.work.lead(null);
     this.election.announce();
@@ -515,7 +517,7 @@ export class Replica<A extends App = App> {
 }
 
 /** Whether an input shows that somebody uses the site: all but time, heartbeats and the disk. */
-function isUse(input: Input): boolean {
+function isActivity(input: Input): boolean {
   switch (input.type) {
     case 'message':
       return input.message.t !== 'ping' && input.message.t !== 'pong' && input.message.t !== 'commit';

@@ -4,18 +4,18 @@ import { REACH_MS } from './timing';
 
 /** Answers to rounds that began at these times, all at `now`. */
 function together(trip: RoundTrip, now: number, ...began: readonly number[]): void {
-  for (const at of began) trip.answered(now, at, 0, REACH_MS);
+  for (const at of began) trip.onResponse(now, at, 0, REACH_MS);
 }
 
 /** A round each 75 ms from one time to another, each answered after `ms`. */
 function steady(trip: RoundTrip, from: number, to: number, ms: number): void {
-  for (let at = from; at < to; at += 75) trip.answered(at + ms, at, 0, Math.max(REACH_MS, 2 * trip.usualMs));
+  for (let at = from; at < to; at += 75) trip.onResponse(at + ms, at, 0, Math.max(REACH_MS, 2 * trip.timeoutMs));
 }
 
 function fast(): RoundTrip {
   const trip = new RoundTrip();
   steady(trip, 0, 3_000, 2);
-  expect(trip.usualMs).toBeLessThan(5);
+  expect(trip.timeoutMs).toBeLessThan(5);
   return trip;
 }
 
@@ -24,27 +24,27 @@ describe('the usual time of an answer', () => {
     const trip = fast();
     together(trip, 6_300, 3_000, 3_075, 3_150);
     together(trip, 6_900, 3_225, 3_300);
-    expect(trip.usualMs).toBeLessThan(5);
+    expect(trip.timeoutMs).toBeLessThan(5);
     together(trip, 7_500, ...Array.from({ length: 50 }, (_, index) => 3_750 + 75 * index));
-    expect(trip.usualMs).toBeLessThan(100);
+    expect(trip.timeoutMs).toBeLessThan(100);
   });
 
   it('stays after a second cut that comes before the link has recovered', () => {
     const trip = fast();
     together(trip, 6_300, 3_000);
     together(trip, 9_700, 3_075, 3_150);
-    expect(trip.usualMs).toBeLessThan(5);
+    expect(trip.timeoutMs).toBeLessThan(5);
   });
 
   it.each([600, 2_000])('follows a network whose answers now take %i ms', (ms) => {
     const trip = fast();
     steady(trip, 3_000, 10_000, ms);
-    expect(trip.usualMs).toBeGreaterThanOrEqual(ms);
+    expect(trip.timeoutMs).toBeGreaterThanOrEqual(ms);
   });
 
   it('follows a network that answers slowly and seldom', () => {
     const trip = fast();
-    for (let at = 3_000; at < 8_000; at += 1_000) trip.answered(at + 2_000, at, 0, REACH_MS);
-    expect(trip.usualMs).toBeGreaterThan(500);
+    for (let at = 3_000; at < 8_000; at += 1_000) trip.onResponse(at + 2_000, at, 0, REACH_MS);
+    expect(trip.timeoutMs).toBeGreaterThan(500);
   });
 });

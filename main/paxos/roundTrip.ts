@@ -1,9 +1,9 @@
 import { type Millis, SLOW_GAPS, TRIP_MAX_MS } from './timing';
 
-interface Trip {
+interface Estimate {
   /** Smoothed time of an answer, and its variation. */
   readonly ms: Millis;
-  readonly varies: Millis;
+  readonly deviationMs: Millis;
 }
 
 /**
@@ -11,30 +11,30 @@ interface Trip {
  * them would delay the next election.
  */
 export class RoundTrip {
-  private trip: Trip | null = null;
-  private answeredAt: Millis = Number.NEGATIVE_INFINITY;
+  private estimate: Estimate | null = null;
+  private respondedAt: Millis = Number.NEGATIVE_INFINITY;
   /** End of the last gap in the answers, and what was measured before it. */
   private gapTo: Millis = Number.NEGATIVE_INFINITY;
-  private beforeGap: Trip | null = null;
+  private beforeGap: Estimate | null = null;
   /** Gaps since the last answer that was not late. */
   private gaps = 0;
 
   /** Almost every answer arrives within this time; 0 before the first one. */
-  get usualMs(): Millis {
-    return this.trip === null ? 0 : Math.min(TRIP_MAX_MS, this.trip.ms + 4 * this.trip.varies);
+  get timeoutMs(): Millis {
+    return this.estimate === null ? 0 : Math.min(TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
   }
 
   /**
    * An answer has come. @param began when its round began @param stalledMs for how long this kiosk itself stalled since then
    * @param gapMs a longer silence is a gap
    */
-  answered(now: Millis, began: Millis, stalledMs: Millis, gapMs: Millis): void {
-    if (now - this.answeredAt > gapMs) {
+  onResponse(now: Millis, began: Millis, stalledMs: Millis, gapMs: Millis): void {
+    if (now - this.respondedAt > gapMs) {
       this.gaps += 1;
       this.gapTo = now;
-      this.beforeGap = this.trip;
+      this.beforeGap = this.estimate;
     }
-    this.answeredAt = now;
+    this.respondedAt = now;
     const ms = Math.max(0, now - began - stalledMs);
     const waited = this.beforeGap !== null && began <= this.gapTo;
     const late = waited && ms > gapMs;
@@ -42,12 +42,12 @@ export class RoundTrip {
     // With gap after gap, the network has really become slow.
     else if (this.gaps < SLOW_GAPS) return;
     // Of the answers that a gap held up, the newest has waited least, so it replaces the others.
-    this.trip = smoothed(waited ? this.beforeGap : this.trip, ms);
+    this.estimate = smooth(waited ? this.beforeGap : this.estimate, ms);
   }
 }
 
 /** The round trip as TCP estimates it: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 88), appendix A. */
-function smoothed(trip: Trip | null, ms: Millis): Trip {
-  if (trip === null) return { ms, varies: ms / 2 };
-  return { ms: trip.ms + (ms - trip.ms) / 8, varies: trip.varies + (Math.abs(ms - trip.ms) - trip.varies) / 4 };
+function smooth(trip: Estimate | null, ms: Millis): Estimate {
+  if (trip === null) return { ms, deviationMs: ms / 2 };
+  return { ms: trip.ms + (ms - trip.ms) / 8, deviationMs: trip.deviationMs + (Math.abs(ms - trip.ms) - trip.deviationMs) / 4 };
 }

@@ -42,7 +42,7 @@ export class Routing {
   ) {
     this.findPending();
     // After a restart, cancels and additions continue by themselves. A buy waits for its clerk.
-    for (const command of core.pending.values()) if (this.goesOn(command)) this.add(command, true);
+    for (const command of core.pending.values()) if (this.resumesAfterRestart(command)) this.add(command, true);
   }
 
   /**
@@ -52,24 +52,24 @@ export class Routing {
   private findPending(): void {
     const { config, log, pending } = this.core;
     const ended = new Set<RequestId>();
-    for (const { value } of log.range(log.base + 1, log.chosen)) {
+    for (const { value } of log.range(log.base + 1, log.commitIndex)) {
       for (const command of commandsIn(value)) {
         ended.add(command.requestId);
         const cancelled = config.cancels(command);
         if (cancelled !== null) ended.add(cancelled);
       }
     }
-    for (const { value } of log.range(log.chosen + 1, log.last)) {
+    for (const { value } of log.range(log.commitIndex + 1, log.last)) {
       for (const command of commandsIn(value)) if (command.kiosk === config.self.kiosk) pending.set(command.requestId, command);
     }
-    for (const [id, command] of pending) if (ended.has(id) || config.isAnswered(command)) pending.delete(id);
+    for (const [id, command] of pending) if (ended.has(id) || config.hasResult(command)) pending.delete(id);
   }
 
   propose(command: Command): void {
     if (this.commands.has(command.requestId)) return;
     this.add(command, false);
     // A cancel is durable from the start, whether or not a leader is reached.
-    if (this.core.config.cancels(command) !== null) this.remember(command);
+    if (this.core.config.cancels(command) !== null) this.journalPending(command);
   }
 
   private add(command: Command, inFlight: boolean): void {
@@ -97,7 +97,7 @@ export class Routing {
   }
 
   /** The command is applied: stop sending it. */
-  applied(id: RequestId): void {
+  onCommitted(id: RequestId): void {
     this.commands.delete(id);
     this.core.pending.delete(id);
   }
@@ -107,28 +107,28 @@ export class Routing {
    * are written before they leave. Others share the sync of the Accept that they lead to, or of the next tick. A crash before that
    * loses only the reminder: if the sale was chosen, the log has it once, under its id and unprinted.
    */
-  private remember(command: Command): void {
+  private journalPending(command: Command): void {
     const { pending, out, now } = this.core;
     if (pending.has(command.requestId)) return;
     pending.set(command.requestId, command);
     const record = { t: 'pending', command } as const;
-    if (this.goesOn(command)) out.write(record, now);
+    if (this.resumesAfterRestart(command)) out.write(record, now);
     else out.writeLater(record);
   }
 
   /** Whether a kiosk continues this command by itself after a restart. */
-  private goesOn(command: Command): boolean {
+  private resumesAfterRestart(command: Command): boolean {
     return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
 
   /** A serving leader is reached, directly or through one other kiosk. */
   get reachesLeader(): boolean {
-    return this.work.open || this.next() !== null;
+    return this.work.accepting || this.nextHop() !== null;
   }
 
   onForward(message: MessageOf<'forward'>): void {
-    if (this.work.open) {
-      for (const command of message.commands) this.work.accept(command);
+    if (this.work.accepting) {
+      for (const command of message.commands) this.work.enqueue(command);
       return;
     }
     const leader = this.servingLeader();
@@ -137,7 +137,7 @@ export class Routing {
   }
 
   onRead(from: Identity, message: MessageOf<'read'>): void {
-    if (this.work.open) {
+    if (this.work.accepting) {
       this.work.read(message.id, from.kiosk);
       return;
     }
@@ -160,7 +160,7 @@ export class Routing {
   advance(): void {
     if (this.commands.size === 0 && this.reads.size === 0) return;
     const self = this.core.config.self.kiosk;
-    const target = this.work.open ? self : this.next();
+    const target = this.work.accepting ? self : this.nextHop();
     if (target !== this.target) {
       this.target = target;
       this.fresh = [...this.commands.values()];
@@ -169,7 +169,7 @@ export class Routing {
     if (target === null) return;
     const { now } = this.core;
     const due = this.due();
-    if (target === self) for (const { command } of due) this.work.accept(command);
+    if (target === self) for (const { command } of due) this.work.enqueue(command);
     else this.forward(target, due);
     for (const [id, waiting] of this.reads) {
       if (!isDue(waiting, now)) continue;
@@ -183,7 +183,7 @@ export class Routing {
     const { now } = this.core;
     // While this kiosk is far behind, new sales wait here: their answers would take too long, and the clerk is told so.
     const isBehind = this.catchUp.lag > 0;
-    const mayLeave = ({ command, inFlight }: Waiting) => !isBehind || inFlight || this.goesOn(command);
+    const mayLeave = ({ command, inFlight }: Waiting) => !isBehind || inFlight || this.resumesAfterRestart(command);
     const due = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting && mayLeave(waiting));
     this.fresh = [];
     for (const waiting of due) waiting.sentAt = now;
@@ -198,8 +198,8 @@ export class Routing {
   private forward(target: KioskId, due: readonly Waiting[]): void {
     for (const waiting of due) {
       if (waiting.inFlight) continue;
-      this.core.out.depart(waiting.command.requestId);
-      this.remember(waiting.command);
+      this.core.out.markInFlight(waiting.command.requestId);
+      this.journalPending(waiting.command);
       waiting.inFlight = true;
     }
     for (let at = 0; at < due.length; at += FORWARD_COMMANDS_MAX) {
@@ -209,7 +209,7 @@ export class Routing {
   }
 
   /** The serving leader, or else a kiosk that follows it. Null for a removed kiosk. */
-  private next(): KioskId | null {
+  private nextHop(): KioskId | null {
     if (this.core.removed) return null;
     const leader = this.servingLeader();
     if (leader !== null) return leader;

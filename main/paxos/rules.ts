@@ -8,7 +8,7 @@ export interface PromiseState {
   /** All pages of its accepted entries have arrived. */
   readonly complete: boolean;
   /** Its answer leaves out entries up to here, because it knows them chosen. */
-  readonly chosen: Slot;
+  readonly commitIndex: Slot;
 }
 
 /** The decisions that safety depends on, in one place. Tests replace one at a time with a wrong ("red") one and must catch it. */
@@ -20,7 +20,7 @@ export interface Rules {
   /** Whether the answer to a heartbeat round confirms a read: only if the round did not begin before the read. */
   confirms(answered: number, begun: number): boolean;
   /** Whether the site is founded: only once every founder has signed the same list. */
-  isFounded(signatures: number, founders: number): boolean;
+  isBootstrapped(signatures: number, initialMembers: number): boolean;
   /** Whether a new configuration may be proposed: not while an earlier one is pending. */
   mayChange(pending: boolean): boolean;
   /** Whether a slot may be chosen: not while a snapshot replaces the log. */
@@ -31,11 +31,11 @@ export interface Rules {
    * Whether a promise counts. The promiser leaves out the entries that it knows chosen. Until the candidate has learned those too,
    * it would fill their slots with no-ops.
    */
-  promiseCounts(promise: PromiseState, chosenHere: Slot): boolean;
+  promiseCounts(promise: PromiseState, commitIndex: Slot): boolean;
   /** Whether a new leader prefers accepted value `b` to `a`: the higher ballot wins. */
   replaces(a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean;
   /** What a new leader proposes in a slot that it takes over: the value it found, or a no-op. */
-  takenOver(adopted: Value | undefined, noOp: Value): Value;
+  valueToRepropose(adopted: Value | undefined, noOp: Value): Value;
   /** The members whose majority decides a slot; null before the founding. */
   electorate(configurations: Configurations, slot: Slot): readonly Member[] | null;
   /** Whether a majority of the members is among the voters. */
@@ -60,13 +60,13 @@ export const RULES: Rules = {
   mayVote: (promised, ballot) => compare(ballot, promised) >= 0,
   ownVoteCounts: (durable) => durable,
   confirms: (answered, begun) => answered >= begun,
-  isFounded: (signatures, founders) => signatures === founders,
+  isBootstrapped: (signatures, initialMembers) => signatures === initialMembers,
   mayChange: (pending) => !pending,
   mayChoose: (installing) => !installing,
   acceptanceCounts: (leading, accepted) => sameBallot(leading, accepted),
-  promiseCounts: (promise, chosenHere) => promise.complete && promise.chosen <= chosenHere,
+  promiseCounts: (promise, commitIndex) => promise.complete && promise.commitIndex <= commitIndex,
   replaces: (a, b) => compare(a.ballot, b.ballot) < 0,
-  takenOver: (adopted, noOp) => adopted ?? noOp,
+  valueToRepropose: (adopted, noOp) => adopted ?? noOp,
   electorate: (configurations, slot) => configurations.governing(slot)?.members ?? null,
   quorum: isMajority,
   commitCounts: (held, leading) => sameBallot(held, leading),

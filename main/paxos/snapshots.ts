@@ -23,7 +23,7 @@ interface Fetch {
   readonly of: number;
   readonly parts: SnapshotPart[];
   /** Pieces of the next part. */
-  readonly pieces: Uint8Array[];
+  readonly chunks: Uint8Array[];
   askedAt: Millis;
 }
 
@@ -38,7 +38,7 @@ export class SnapshotExchange {
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; askedAt: Millis }>();
   private fetch: Fetch | null = null;
   private readonly pace = new Pace(SNAPSHOT_PART_BYTES);
-  private installs: Slot | null = null;
+  private installingSlot: Slot | null = null;
 
   constructor(
     private readonly core: Core,
@@ -47,16 +47,16 @@ export class SnapshotExchange {
 
   /** A snapshot is being fetched or installed: no log pages are requested meanwhile. */
   get busy(): boolean {
-    return (this.fetch !== null && this.fetch.from !== null) || this.installs !== null;
+    return (this.fetch !== null && this.fetch.from !== null) || this.installingSlot !== null;
   }
 
   /** A snapshot is being installed: the log must not change. */
   get installing(): boolean {
-    return this.installs !== null;
+    return this.installingSlot !== null;
   }
 
   get progress(): Progress | null {
-    if (this.installs !== null) return { have: 1, of: 1 };
+    if (this.installingSlot !== null) return { have: 1, of: 1 };
     return this.fetch === null || !this.busy ? null : { have: this.fetch.parts.length, of: Math.max(1, this.fetch.of) };
   }
 
@@ -67,9 +67,9 @@ export class SnapshotExchange {
   /** Starts or continues a transfer, unless one is running. */
   start(from: KioskId): void {
     if (this.busy) return;
-    if (this.fetch === null || this.fetch.slot <= this.core.log.chosen) this.fetch = { ...NOTHING, parts: [], pieces: [] };
+    if (this.fetch === null || this.fetch.slot <= this.core.log.commitIndex) this.fetch = { ...NOTHING, parts: [], chunks: [] };
     this.fetch.from = from;
-    this.ask(this.fetch);
+    this.requestChunk(this.fetch);
   }
 
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
@@ -95,32 +95,32 @@ export class SnapshotExchange {
 
   onPage(from: Identity, message: MessageOf<'snapshot-page'>): void {
     if (this.fetch === null || this.fetch.from !== from.kiosk) return;
-    if (message.slot <= this.core.log.chosen) {
+    if (message.slot <= this.core.log.commitIndex) {
       this.fetch = null;
       return;
     }
     const { slot, hash, parts: of, kind, part, at, size, bytes } = message;
     // The source has a different snapshot and sent its beginning: start again.
-    if (slot !== this.fetch.slot && part === 0 && at === 0) this.fetch = { ...this.fetch, slot, hash, of, parts: [], pieces: [] };
+    if (slot !== this.fetch.slot && part === 0 && at === 0) this.fetch = { ...this.fetch, slot, hash, of, parts: [], chunks: [] };
     const { fetch } = this;
     // Two snapshots of one slot with different hashes: one is wrong, and their parts must not be mixed.
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
     // A duplicate piece.
-    if (part !== fetch.parts.length || at !== totalLength(fetch.pieces) || bytes.length === 0) return;
-    this.pace.arrived(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
-    fetch.pieces.push(bytes);
-    if (totalLength(fetch.pieces) >= size) fetch.parts.push({ kind, bytes: joined(fetch.pieces.splice(0)) });
+    if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;
+    this.pace.onArrival(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
+    fetch.chunks.push(bytes);
+    if (totalLength(fetch.chunks) >= size) fetch.parts.push({ kind, bytes: concat(fetch.chunks.splice(0)) });
     if (fetch.parts.length < fetch.of) {
-      this.ask(fetch);
+      this.requestChunk(fetch);
       return;
     }
     this.fetch = null;
-    this.installs = fetch.slot;
+    this.installingSlot = fetch.slot;
     this.core.out.install({ slot: fetch.slot, hash: fetch.hash, parts: fetch.parts });
   }
 
-  installed(): void {
-    this.installs = null;
+  onInstalled(): void {
+    this.installingSlot = null;
   }
 
   onDisconnected(kiosk: KioskId): void {
@@ -132,10 +132,10 @@ export class SnapshotExchange {
     for (const [slot, { askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
     const { fetch } = this;
     if (fetch === null || fetch.from === null || !this.pace.isLate(now - fetch.askedAt, this.election.responseMs(fetch.from))) return;
-    this.pace.failed();
+    this.pace.onTimeout();
     const source = this.election.neighbour(fetch.from);
     if (source === undefined || !this.election.reaches(source)) fetch.from = null;
-    else this.ask(fetch);
+    else this.requestChunk(fetch);
   }
 
   private wanted(slot: Slot): Snapshot | null {
@@ -143,9 +143,9 @@ export class SnapshotExchange {
   }
 
   /** Requests the next piece. */
-  private ask(fetch: Fetch): void {
+  private requestChunk(fetch: Fetch): void {
     fetch.askedAt = this.core.now;
-    const at = totalLength(fetch.pieces);
+    const at = totalLength(fetch.chunks);
     this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.pace.bytes });
   }
 }
@@ -156,7 +156,7 @@ function totalLength(pieces: readonly Uint8Array[]): number {
   return pieces.reduce((sum, { length }) => sum + length, 0);
 }
 
-function joined(pieces: readonly Uint8Array[]): Uint8Array {
+function concat(pieces: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(totalLength(pieces));
   let at = 0;
   for (const piece of pieces) {

@@ -11,7 +11,7 @@ import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
  */
 export interface App {
   readonly command: Command | ChangeCommand;
-  readonly bootstrap: Founding;
+  readonly bootstrap: Bootstrap;
   readonly recovery: Recovery;
   /** The labels that the application gives to the parts of its snapshots. */
   readonly partKind: string;
@@ -79,7 +79,7 @@ export function isChange(command: Command): command is ChangeCommand {
 }
 
 /** The entry in slot 1, which names the initial members. All of them have signed it; see `bootstrap.ts`. */
-export interface Founding {
+export interface Bootstrap {
   readonly kind: 'founding';
   /** The id of the cluster. */
   readonly uid: string;

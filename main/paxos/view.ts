@@ -1,5 +1,5 @@
 import type { Ballot, Incarnation, KioskId, Slot } from '../../shared/ballot';
-import type { BootstrapStatus, Founding } from './bootstrap';
+import type { Bootstrapper, BootstrapStatus } from './bootstrap';
 import type { CatchUp } from './catchUp';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -15,11 +15,11 @@ export interface ReplicaView<A extends App = App> {
   /** The leader that this kiosk follows, or itself; null if there is none. */
   readonly leader: KioskId | null;
   /** It leads, or reaches a serving leader directly or through one other kiosk. */
-  readonly selling: boolean;
+  readonly canPropose: boolean;
   /** It reaches a majority of the members, itself included. */
   readonly majority: boolean;
   readonly connected: readonly KioskId[];
-  readonly chosen: Slot;
+  readonly commitIndex: Slot;
   readonly applied: Slot;
   /** Members of the newest chosen configuration. */
   readonly members: readonly Member[];
@@ -44,14 +44,14 @@ export interface ReplicaView<A extends App = App> {
   /** Requests of this kiosk's clients whose outcome is unknown, oldest first. */
   readonly pending: readonly A['command'][];
   /** What the founding waits for; null if the site is founded. */
-  readonly waiting: BootstrapStatus<A> | null;
+  readonly bootstrap: BootstrapStatus<A> | null;
   readonly peers: readonly {
     readonly kiosk: KioskId;
     readonly incarnation: Incarnation;
     readonly heardMs: Millis;
     /** It has lately answered a heartbeat. */
     readonly reached: boolean;
-    readonly chosen: Slot;
+    readonly commitIndex: Slot;
     readonly applied: Slot;
     readonly firstSlot: Slot;
     /** The kiosks that it says it reaches. */
@@ -62,42 +62,42 @@ export interface ReplicaView<A extends App = App> {
 export interface ReplicaDeps {
   readonly core: Core;
   readonly election: Election;
-  readonly founding: Founding;
+  readonly bootstrapper: Bootstrapper;
   readonly catchUp: CatchUp;
   readonly leadership: Leadership | null;
 }
 
 /** The view of a replica. For display only: no decision depends on it. */
-export function buildView(deps: ReplicaDeps, selling: boolean, now: Millis): ReplicaView {
-  const { core, election, founding, catchUp, leadership } = deps;
+export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): ReplicaView {
+  const { core, election, bootstrapper, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;
   return {
     role: currentRole(deps),
     ballot: core.promised,
     leader: leadership !== null ? core.config.self.kiosk : leaderSeen(deps),
-    selling,
-    majority: election.majority(),
+    canPropose,
+    majority: election.reachesMajority(),
     connected: election.all().map(({ peer }) => peer.kiosk),
-    chosen: core.log.chosen,
+    commitIndex: core.log.commitIndex,
     applied: core.applied,
     members: newest?.members ?? [],
     inForceFrom: newest?.from ?? 0,
-    inForce: newest !== null && core.log.chosen >= newest.from,
+    inForce: newest !== null && core.log.commitIndex >= newest.from,
     ...core.logId,
     removedFrom: core.removedFrom,
     lostData: core.lostData,
     disputedBy: core.disputedBy,
     clockOffMs: election.time.offMs,
-    diskMs: core.out.waitingFor(now),
+    diskMs: core.out.diskDelayMs(now),
     fetching: catchUp.progress,
     pending: [...core.pending.values()],
-    waiting: founding.waiting,
+    bootstrap: bootstrapper.status,
     peers: election.all().map((neighbour) => ({
       kiosk: neighbour.peer.kiosk,
       incarnation: neighbour.peer.incarnation,
       heardMs: Math.max(0, now - neighbour.heardAt),
       reached: election.reaches(neighbour),
-      chosen: neighbour.status?.chosen ?? 0,
+      commitIndex: neighbour.status?.chosen ?? 0,
       applied: neighbour.status?.applied ?? 0,
       firstSlot: neighbour.status?.firstSlot ?? 0,
       reaches: neighbour.status?.reaches ?? null,
@@ -106,13 +106,13 @@ export function buildView(deps: ReplicaDeps, selling: boolean, now: Millis): Rep
 }
 
 function leaderSeen({ core, election }: ReplicaDeps): KioskId | null {
-  if (election.content()) return core.promised.kiosk;
+  if (election.hasHealthyLeader()) return core.promised.kiosk;
   return election.servingNeighbour()?.peer.kiosk ?? null;
 }
 
-function currentRole({ core, election, founding, leadership }: ReplicaDeps): ReplicaView['role'] {
-  if (!core.founded) return founding.isFounder ? 'bootstrapping' : 'learner';
+function currentRole({ core, election, bootstrapper, leadership }: ReplicaDeps): ReplicaView['role'] {
+  if (!core.bootstrapped) return bootstrapper.isInitialMember ? 'bootstrapping' : 'learner';
   if (leadership !== null) return leadership.serves ? 'leader' : 'candidate';
   if (!core.isVoter) return core.removed ? 'removed' : 'learner';
-  return election.content() ? 'follower' : 'candidate';
+  return election.hasHealthyLeader() ? 'follower' : 'candidate';
 }

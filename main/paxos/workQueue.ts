@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import { planChange, type WaitingChanges } from './changes';
+import { type ChangeQueue, planChange } from './changes';
 import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
@@ -11,7 +11,7 @@ import { type ChangeCommand, type Command, isChange, type RequestId, type Value 
 const RECENT_MAX = 5_000;
 
 /** Attempt. */
-type Try = Pick<Command, 'kiosk' | 'issued' | 'at'>;
+type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
 
 interface WaitingRead {
   readonly id: RequestId;
@@ -24,12 +24,12 @@ interface WaitingRead {
  * Work that waits at the leader: commands for the next batches, membership changes one at a time, and reads until a majority has
  * confirmed the ballot.
  */
-export class WorkQueue implements WorkSource, WaitingChanges {
+export class WorkQueue implements WorkSource, ChangeQueue {
   private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
   /** When `recent` is full, it becomes `older`. Deleting single entries of one large map gets slower and slower. */
-  private recent = new Map<RequestId, Try>();
-  private older = new Map<RequestId, Try>();
+  private recent = new Map<RequestId, Attempt>();
+  private older = new Map<RequestId, Attempt>();
   private reads: WaitingRead[] = [];
   private leadership: Leadership | null = null;
 
@@ -46,7 +46,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     this.reads = [];
   }
 
-  get open(): boolean {
+  get accepting(): boolean {
     return this.leadership?.serves === true && !this.core.leaving;
   }
 
@@ -54,10 +54,10 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     return this.commands.size > 0 || this.changes.size > 0;
   }
 
-  accept(command: Command): void {
+  enqueue(command: Command): void {
     const applied = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
-    if (applied !== undefined && isSame(applied, command)) return;
-    if (this.leadership?.carries(command.requestId)) return;
+    if (applied !== undefined && isSameAttempt(applied, command)) return;
+    if (this.leadership?.isProposing(command.requestId)) return;
     if (isChange(command)) this.changes.set(command.requestId, command);
     else this.commands.set(command.requestId, command);
   }
@@ -67,7 +67,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     this.changes.delete(id);
   }
 
-  applied(command: Command): void {
+  onCommitted(command: Command): void {
     this.commands.delete(command.requestId);
     this.changes.delete(command.requestId);
     this.recent.set(command.requestId, { kiosk: command.kiosk, issued: command.issued, at: command.at });
@@ -80,7 +80,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
     const version = this.nextVersion();
     if (version !== null) return version;
     // An old kiosk must not become a member while the version rises: it would stop at once.
-    const change = this.leadership?.proposes('version') === true ? null : this.nextChange();
+    const change = this.leadership?.isProposingKind('version') === true ? null : this.nextChange();
     if (change !== null && 'kind' in change) return change;
     const commands: Command[] = [...(change ?? [])];
     let bytes = 0;
@@ -101,18 +101,18 @@ export class WorkQueue implements WorkSource, WaitingChanges {
   }
 
   /** Takes out the reads that a majority has confirmed since they came, with their index. */
-  confirmed(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
+  takeConfirmedReads(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
     const { core, election, leadership } = this;
     if (leadership === null || this.reads.length === 0) return [];
-    const fresh = leadership.tookOver ? this.reads.filter(({ begun }) => begun === null) : [];
+    const fresh = leadership.isUpToDate ? this.reads.filter(({ begun }) => begun === null) : [];
     if (fresh.length > 0) {
       // The index first, then the round: the members that answer it had promised no higher ballot when the index was taken.
-      const begun = { index: core.log.chosen, round: election.startRound() };
+      const begun = { index: core.log.commitIndex, round: election.startRound() };
       for (const waiting of fresh) waiting.begun = begun;
     }
     const done = this.reads.flatMap(({ id, from, begun }) => {
       if (begun === null) return [];
-      const confirming = election.confirming(begun.round, leadership.ballot);
+      const confirming = election.confirmingVoters(begun.round, leadership.ballot);
       return core.rules.quorum(core.electorate(begun.index + 1), confirming) ? [{ id, from, index: begun.index }] : [];
     });
     if (done.length > 0) this.reads = this.reads.filter((waiting) => !done.some(({ id }) => id === waiting.id));
@@ -124,7 +124,7 @@ export class WorkQueue implements WorkSource, WaitingChanges {
   }
 
   isBeingCancelled(id: RequestId): boolean {
-    return this.leadership?.cancels(id) === true;
+    return this.leadership?.isCancelling(id) === true;
   }
 
   /** Commands of a new version may be proposed once every member supports it. The log says so first. */
@@ -135,13 +135,13 @@ export class WorkQueue implements WorkSource, WaitingChanges {
       const understood = sameIdentity(member, self) ? supports : (this.election.linked(member)?.peer.supports ?? 0);
       return Math.min(version, understood);
     }, supports);
-    return least > logVersion() && this.leadership?.proposes('version') !== true ? { kind: 'version', version: least } : null;
+    return least > logVersion() && this.leadership?.isProposingKind('version') !== true ? { kind: 'version', version: least } : null;
   }
 
   /** Sales or a hold end, and no batch on its way tells the log the time. */
   private isDue(now: number): boolean {
     const deadline = this.core.config.deadline();
-    return deadline !== null && now >= deadline && this.leadership?.proposes('batch') !== true;
+    return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
   }
 
   private nextChange(): ReturnType<typeof planChange> {
@@ -160,6 +160,6 @@ export class WorkQueue implements WorkSource, WaitingChanges {
 }
 
 /** The same command sent again, not a client's second try with the same id. */
-function isSame(a: Try, b: Try): boolean {
+function isSameAttempt(a: Attempt, b: Attempt): boolean {
   return a.kiosk === b.kiosk && a.issued === b.issued && a.at === b.at;
 }

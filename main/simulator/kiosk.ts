@@ -118,7 +118,7 @@ export class SimulatedKiosk {
   wroteAt = 0;
   private application = new Tickets();
   /** False after its folder was lost: such a kiosk must not found a site. */
-  private mayFound = true;
+  private mayBootstrap = true;
   /** The records being appended. */
   private appending: readonly JournalRecord[] = [];
   private recording: readonly LedgerRecord[] = [];
@@ -137,7 +137,7 @@ export class SimulatedKiosk {
   constructor(
     readonly id: KioskId,
     member: Member,
-    private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayFound' | 'application'>,
+    private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'>,
     private readonly rules: EngineRules,
     private readonly variant: Variant,
     private readonly random: Random,
@@ -207,7 +207,7 @@ export class SimulatedKiosk {
       {
         ...this.config,
         self: this.member,
-        mayFound: this.mayFound,
+        mayBootstrap: this.mayBootstrap,
         firstRound: this.life * 1_000_000,
         random: () => this.random.next(),
         clock: () => this.wallClock(),
@@ -249,7 +249,7 @@ export class SimulatedKiosk {
     this.marked = 0;
     this.counted = null;
     this.member = { ...this.member, incarnation };
-    this.mayFound = !known;
+    this.mayBootstrap = !known;
     this.stopped = null;
   }
 

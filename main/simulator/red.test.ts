@@ -34,7 +34,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'treats the first page of a promise as the whole',
-    rules: { promiseCounts: (promise, chosenHere) => promise.chosen <= chosenHere },
+    rules: { promiseCounts: (promise, chosenHere) => promise.commitIndex <= chosenHere },
     caughtBy: DISAGREE,
   },
   {
@@ -51,7 +51,7 @@ const REDS: readonly Red[] = [
     // The peers' memory often detects this before any harm is done.
     caughtBy: new RegExp(`${DISAGREE.source}|amnesia`),
   },
-  { name: 'does not re-propose what it finds (S2)', rules: { takenOver: (_adopted, noOp) => noOp }, caughtBy: DISAGREE },
+  { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREE },
   {
     name: 'lets the old members decide after an addition (S3)',
     rules: { electorate: (configurations, slot) => configurations.governing(Math.max(1, slot - 16))?.members ?? null },
@@ -93,7 +93,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'opens the site with a majority of the founders',
-    rules: { isFounded: (signatures, founders) => 2 * signatures > founders },
+    rules: { isBootstrapped: (signatures, founders) => 2 * signatures > founders },
     caughtBy: /founding:|would change|one value/,
   },
   {

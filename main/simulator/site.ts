@@ -429,7 +429,7 @@ export class Site {
     const { options } = this;
     const { keep } = options;
     const capacity = options.odd?.kiosk === id ? options.odd.capacity : (options.capacity ?? 1_000);
-    const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayFound' | 'application'> = {
+    const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'> = {
       uid: 'uid00000',
       // Its cash is rounded.
       locality: { ...LOCALITY, currency: 'CHF' },
@@ -443,7 +443,7 @@ export class Site {
       batchesInFlight: options.batchesInFlight ?? ALPHA,
       snapshotSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
       snapshotCommands: Number.POSITIVE_INFINITY,
-      founders: Array.from({ length: options.founders }, (_, index) => index + 1),
+      initialMembers: Array.from({ length: options.founders }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
     const member = { ...makeMember(id), priority: options.priorities?.get(id) ?? 0 };

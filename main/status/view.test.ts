@@ -8,7 +8,7 @@ import { buildView, classifyConnection } from './view';
 
 /** One of three kiosks that has heard nobody yet. */
 const ALONE = {
-  replica: { selling: false, role: 'follower', waiting: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
+  replica: { canPropose: false, role: 'follower', bootstrap: null, members: [{ kiosk: 1 }, { kiosk: 2 }, { kiosk: 3 }], connected: [] },
   self: { id: 1, name: '', host: '127.0.0.1', port: 7401, priority: 0 },
   problem: null,
   starting: true,
@@ -23,17 +23,17 @@ describe('the connection on the screen', () => {
   it('is "starting" until other kiosks can have answered', () => {
     expect(connection({})).toBe('starting');
     expect(connection({}, {}, [1, 2])).toBe('starting');
-    expect(connection({}, { selling: true })).toBe('selling');
+    expect(connection({}, { canPropose: true })).toBe('selling');
     expect(connection({ starting: false })).toBe('cut_off');
     expect(connection({ starting: false }, {}, [1, 2])).toBe('waiting');
-    expect(connection({}, { waiting: { kind: 'founding', awaited: [2, 3] } })).toBe('starting');
+    expect(connection({}, { bootstrap: { kind: 'founding', awaited: [2, 3] } })).toBe('starting');
   });
 
   it('shows at once what is certain', () => {
     expect(connection({ problem: localized('stopped') })).toBe('cut_off');
     expect(connection({ reportedRemovedFrom: 7 })).toBe('cut_off');
     expect(connection({}, { role: 'removed' }, [2, 3])).toBe('waiting');
-    expect(connection({}, { waiting: { kind: 'disagreement', said: localized('founder_of_other_site', 2) } }, [1, 2])).toBe('waiting');
+    expect(connection({}, { bootstrap: { kind: 'disagreement', said: localized('founder_of_other_site', 2) } }, [1, 2])).toBe('waiting');
   });
 });
 
@@ -51,7 +51,7 @@ describe('the list of kiosks', () => {
     incarnation: `i${kiosk}`,
     heardMs: 20,
     reached: true,
-    chosen: 40,
+    commitIndex: 40,
     applied: 40,
     firstSlot: 1,
     reaches: [1],
@@ -68,22 +68,22 @@ describe('the list of kiosks', () => {
     return buildView({
       replica: {
         role: 'follower',
-        selling: true,
+        canPropose: true,
         leader: 2,
         majority: true,
         ballot: ZERO_BALLOT,
         members: [1, 2, 3].map(member),
         inForce: true,
-        chosen: 38,
+        commitIndex: 38,
         applied: 38,
         pending: [],
-        waiting: null,
+        bootstrap: null,
         removedFrom: null,
         fetching: null,
         lostData: false,
         generation: 1,
         connected: [2, 4],
-        peers: [peer(2, { heardMs: 3_900, reached: false }), peer(4, { chosen: 10, reaches: [1, 2] })],
+        peers: [peer(2, { heardMs: 3_900, reached: false }), peer(4, { commitIndex: 10, reaches: [1, 2] })],
         ...replica,
       } as unknown as Sources['replica'],
       site,
@@ -123,7 +123,7 @@ describe('the list of kiosks', () => {
   });
 
   it('says that this kiosk was removed, not that the site is not open yet', () => {
-    const fresh = { role: 'learner', selling: false, members: [], majority: false, waiting: { kind: 'founding', awaited: [2] } };
+    const fresh = { role: 'learner', canPropose: false, members: [], majority: false, bootstrap: { kind: 'founding', awaited: [2] } };
     expect(view({}, fresh).why).toMatchObject({ kind: 'founding' });
     expect(view({ reportedRemovedFrom: 40 }, fresh).why).toEqual({ kind: 'removed', slot: 40 });
   });

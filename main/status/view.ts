@@ -102,9 +102,9 @@ export function classifyConnection(
   reached: readonly number[],
 ): Connection {
   if (problem !== null) return 'cut_off';
-  if (replica.selling && replica.role !== 'removed' && !early) return 'selling';
+  if (replica.canPropose && replica.role !== 'removed' && !early) return 'selling';
   // Say at once what is certain: founders that disagree, or a removed kiosk.
-  const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.waiting?.kind === 'disagreement';
+  const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (starting && !sure) return 'starting';
   const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;
   return others.length === 0 && replica.members.length !== 1 ? 'cut_off' : 'waiting';
@@ -112,23 +112,23 @@ export function classifyConnection(
 
 function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
-  const isCutOff = early || (!replica.majority && replica.waiting?.kind !== 'disagreement');
+  const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
   if (linkError !== null && isCutOff) return { kind: 'hindrance', said: linkError };
   const slot = reportedRemovedFrom ?? replica.removedFrom;
   // A new machine with the id of a removed kiosk would otherwise wait for a site that is already open.
-  if (slot !== null && replica.waiting?.kind !== 'disagreement') return { kind: 'removed', slot };
-  if (replica.waiting !== null) return replica.waiting;
+  if (slot !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot };
+  if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.fetching !== null) return { kind: 'fetching', ...replica.fetching };
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
 function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskOnScreen[] {
-  const furthest = Math.max(replica.chosen, ...replica.peers.map(({ chosen }) => chosen));
+  const furthest = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
     const answering = peer?.reached ? peer : undefined;
     const isSelf = kiosk === self.id;
-    const chosen = isSelf ? replica.chosen : peer?.chosen;
+    const chosen = isSelf ? replica.commitIndex : peer?.commitIndex;
     return {
       id: kiosk,
       name,
@@ -137,7 +137,7 @@ function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources)
       leader: replica.leader === kiosk,
       self: isSelf,
       linked: isSelf || peer !== undefined,
-      chosen: isSelf ? replica.chosen : (answering?.chosen ?? null),
+      chosen: isSelf ? replica.commitIndex : (answering?.commitIndex ?? null),
       lag: chosen === undefined ? null : furthest - chosen,
       heardMs: isSelf ? 0 : inSteps(peer === undefined ? awayMs(kiosk) : peer.heardMs),
       reaches: isSelf ? replica.peers.filter(({ reached }) => reached).map((other) => other.kiosk) : (answering?.reaches ?? null),

@@ -12,7 +12,7 @@ import {
   ZERO_BALLOT,
 } from '../../shared/ballot';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
-import { foundingSchema } from '../log/values';
+import { bootstrapSchema } from '../log/values';
 import { type DataFile, openLog } from './dataFile';
 import { newer, StorageError } from './errors';
 import { cutAside, syncFolder } from './files';
@@ -30,7 +30,7 @@ const headSchema = z.strictObject({
   incarnation: incarnationSchema,
   /** Highest ballot promised or accepted before this segment, this kiosk's own included. */
   promised: ballotSchema,
-  signed: foundingSchema.nullable(),
+  signed: bootstrapSchema.nullable(),
   chosen: z.int().min(0),
   /** Last _id before this segment. */
   last: z.int().min(0),

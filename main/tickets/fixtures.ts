@@ -3,7 +3,7 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import type { EventSpec } from '../../shared/domain/site';
 import { LOCALITY } from '../../shared/testing/locality';
-import type { Founding, Value } from '../log/values';
+import type { Bootstrap, Value } from '../log/values';
 
 /** A pool with two categories, adult (12.00) and child (5.00). */
 export function event(id: string, capacity: number): EventSpec {
@@ -18,7 +18,7 @@ export function event(id: string, capacity: number): EventSpec {
   };
 }
 
-export function founding(...events: EventSpec[]): Founding {
+export function founding(...events: EventSpec[]): Bootstrap {
   const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
   return { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [member], events };
 }

@@ -9,7 +9,7 @@ import type { Locality } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
-import type { ConfigurationEntry, Founding, Value } from '../log/values';
+import type { Bootstrap, ConfigurationEntry, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
 import { findHandler } from './commands';
@@ -290,7 +290,7 @@ export class Tickets implements State {
     }
   }
 
-  private found({ events, locality, version = FIRST_VERSION }: Founding): void {
+  private found({ events, locality, version = FIRST_VERSION }: Bootstrap): void {
     this.version = version;
     this.siteLocality = locality;
     for (const event of events) {

@@ -22,9 +22,9 @@ export function order(requestId: string, n = 1): Command {
 export class Rig {
   readonly office = new Office();
   readonly replica = {
-    selling: false,
+    canPropose: false,
     electing: false,
-    siteTime: 0,
+    clusterTime: 0,
     isSending: () => true,
     view: () => ({ pending: this.pending, peers: [] }),
   };
@@ -108,7 +108,7 @@ export class Rig {
 
   /** Reaches a leader, for long enough to begin a report. */
   connect(): void {
-    this.replica.selling = true;
+    this.replica.canPropose = true;
     this.wait(0);
     this.wait(2_000);
   }

@@ -3,7 +3,7 @@ import { RESERVES_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { LOCALITY } from '../../../shared/testing/locality';
 import type { AppliedEntry } from '../../log/appliedEntry';
-import type { Founding, Value } from '../../log/values';
+import type { Bootstrap, Value } from '../../log/values';
 import { highWaterMarkFolder } from '../../site/folders';
 import { Store } from '../../storage';
 import { Tickets } from '../../tickets';
@@ -13,7 +13,7 @@ import { Tickets } from '../../tickets';
 export const UID = 'uid00000';
 const AT = 1_790_000_000_000;
 
-const FOUNDING: Founding = {
+const FOUNDING: Bootstrap = {
   kind: 'founding',
   uid: UID,
   locality: LOCALITY,

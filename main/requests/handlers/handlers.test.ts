@@ -13,7 +13,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
     { id: 'cup', remaining: 0, holds: [{ n: 9 }], downward: true },
     { id: 'over', remaining: 0 },
   ];
-  const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], majority: false, selling: false, fetching, generation: 2 };
+  const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], majority: false, canPropose: false, fetching, generation: 2 };
   const deps = {
     site: 'test',
     kiosk: 1,

@@ -105,7 +105,7 @@ export class Membership {
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
     const replica = this.deps.replica();
     const chosenAt = this.deps.pendingRequests.chosenAt(command);
-    if (chosenAt !== null) return { ...base, progress: 'voting', percent: percent(replica.chosen - chosenAt, ALPHA) };
+    if (chosenAt !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenAt, ALPHA) };
     if (command.change.kind === 'remove') return this.removalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -113,10 +113,10 @@ export class Membership {
       return {
         ...base,
         progress: 'catching_up',
-        percent: percent(replica.applied, Math.max(replica.applied, ...replica.peers.map(({ chosen }) => chosen))),
+        percent: percent(replica.applied, Math.max(replica.applied, ...replica.peers.map(({ commitIndex }) => commitIndex))),
       };
     if (peer === undefined || !Number.isFinite(peer.heardMs)) return { ...base, progress: 'contacting', percent: 0 };
-    return { ...base, progress: 'catching_up', percent: percent(peer.chosen, replica.chosen) };
+    return { ...base, progress: 'catching_up', percent: percent(peer.commitIndex, replica.commitIndex) };
   }
 
   /** A removal waits until a majority of the remaining members has the whole history. */

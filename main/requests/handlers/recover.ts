@@ -15,7 +15,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
   // A removed kiosk never reaches a majority, even while the members go on selling.
   if (deps.view().role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
-  if (replica.majority || replica.selling) return refuse('not_allowed', messageFields('nothing_to_recover'));
+  if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // The log can't be recovered while a snapshot replaces it.
   if (replica.fetching !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   const events = deps.tickets().events();

@@ -20,7 +20,7 @@ export function status(deps: HandlerDeps): StatusResponse {
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
     applied: deps.tickets().applied,
-    committed: replica.chosen,
+    committed: replica.commitIndex,
     members: replica.members.map(({ kiosk }) => kiosk),
     connected: problem === null ? [...replica.connected].sort((a, b) => a - b) : [],
     majority: problem === null && replica.majority,

@@ -68,7 +68,7 @@ export class Bench {
       {
         self: member(kiosk),
         uid: 'uid00000',
-        founders: [1, 2, 3],
+        initialMembers: [1, 2, 3],
         firstRound: 0,
         random: () => 0.5,
         ...COMMAND_TRAITS,

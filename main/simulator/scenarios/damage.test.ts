@@ -60,7 +60,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3]) site.wipe(kiosk, true);
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
     site.run(5_000);
-    for (const kiosk of [1, 2, 3]) expect(site.view(kiosk)).toMatchObject({ role: 'learner', chosen: 0 });
+    for (const kiosk of [1, 2, 3]) expect(site.view(kiosk)).toMatchObject({ role: 'learner', commitIndex: 0 });
   });
 
   it('S12: after any failed write a kiosk sends nothing more, and the others continue to sell', () => {
@@ -101,7 +101,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       const open = site.buy(3, 1);
       site.run(3_000);
       expect(open.result).toBeNull();
-      expect(site.view(3)).toMatchObject({ majority: false, selling: false });
+      expect(site.view(3)).toMatchObject({ majority: false, canPropose: false });
       site.recover(3);
       expect(site.view(3)).toMatchObject({ generation: 2, members: [{ kiosk: 3 }] });
       expect(ended(site, open)).toMatchObject({ ok: true });

@@ -8,7 +8,7 @@ describe.each(SEEDS)('founding, seed %i', (seed) => {
     site.crash(3);
     site.run(5_000);
     expect(site.checker.length).toBe(0);
-    expect(site.view(1)).toMatchObject({ role: 'founding', selling: false, waiting: { kind: 'founding', awaited: [3] } });
+    expect(site.view(1)).toMatchObject({ role: 'founding', canPropose: false, bootstrap: { kind: 'founding', awaited: [3] } });
     site.start(3);
     ended(site, site.buy(1, 1));
     settled(site);
@@ -18,7 +18,7 @@ describe.each(SEEDS)('founding, seed %i', (seed) => {
     const site = new Site({ seed, founders: 3, odd: { kiosk: 2, capacity: 7 } });
     site.run(5_000);
     expect(site.checker.length).toBe(0);
-    expect(site.view(1).waiting).toMatchObject({ kind: 'disagreement', said: { code: 'founder_with_other_events', values: [2] } });
+    expect(site.view(1).bootstrap).toMatchObject({ kind: 'disagreement', said: { code: 'founder_with_other_events', values: [2] } });
   });
 
   it('S14: if a founder loses its folder before the founding, the others have to start over', () => {
@@ -34,7 +34,7 @@ describe.each(SEEDS)('founding, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
     site.run(5_000);
     if (founded || site.checker.length > 0) expect(site.view(3).role).toBe('learner');
-    else expect(site.view(1).waiting).not.toBeNull();
+    else expect(site.view(1).bootstrap).not.toBeNull();
     for (const kiosk of [1, 2]) expect(site.view(kiosk).role).not.toBe('learner');
   });
 
@@ -68,7 +68,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
     ended(site, site.buy(4, 1));
     for (const kiosk of [1, 2, 4]) {
       expect(ended(site, site.change(3, 'remove', kiosk))).toMatchObject({ ok: true });
-      expect(site.until(() => site.view(3).inForce && site.view(3).selling, 10_000)).toBe(true);
+      expect(site.until(() => site.view(3).inForce && site.view(3).canPropose, 10_000)).toBe(true);
       ended(site, site.buy(3, 1));
     }
     expect(ended(site, site.change(3, 'remove', 5))).toMatchObject({ ok: true });

@@ -15,7 +15,7 @@ function splits(n: number): { left: number[]; right: number[] }[] {
 function minority(site: Site, group: readonly number[], sold: readonly Asked[]): void {
   // Requests at a minority get no answer during the split.
   for (const asked of sold) if (group.includes(asked.command.kiosk)) expect(asked.result).toBeNull();
-  for (const kiosk of group) expect(site.view(kiosk).selling).toBe(false);
+  for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
 }
 
 describe.each([3, 5])('S25: every split of %i', (n) => {

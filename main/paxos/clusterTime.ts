@@ -15,7 +15,7 @@ interface PeerClock {
  * that is ahead would end sales too early. The peers' clocks are compared with this kiosk's monotonic clock, so that the result stays
  * right when the clock of this machine jumps.
  */
-export class SiteTime {
+export class ClusterTime {
   /** The epochs of the other members. */
   private others: readonly number[] = [];
 
@@ -41,7 +41,7 @@ export class SiteTime {
   }
 
   /** The peers' clocks were read. */
-  compared(peers: Iterable<PeerClock>): void {
+  update(peers: Iterable<PeerClock>): void {
     const voters = new Set(this.core.voters.map(voterKey));
     this.others = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));
   }
