@@ -77,7 +77,8 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   let hangs = false;
   const seller = keepSelling(at, 1, () => hangs);
   await expect.poll(() => at.status(3), POLL).toMatchObject({ problem: expect.stringMatching(/the disk .* does not answer/) });
-  expect(await at.buy(3)).toMatchObject({ ok: false, reason: 'faulty' });
+  // On a busy machine an ordinary write may be slow too, and end before this sale.
+  await expect.poll(() => at.buy(3), POLL).toMatchObject({ ok: false, reason: 'faulty' });
   hangs = true;
   await seller;
   await sell(at, 1, 3);

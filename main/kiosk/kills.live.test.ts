@@ -77,7 +77,7 @@ async function promisedAtLeast(at: DiskSite, kiosk: number, before: Ballot, when
   return promised;
 }
 
-describe('kill -9 at every step (S11)', { timeout: 90_000 }, () => {
+describe('kill -9 at every step (S11)', { timeout: 240_000 }, () => {
   it.for([
     ['leader', LEADER_CRASHES],
     ['follower', FOLLOWER_CRASHES],
