@@ -49,14 +49,16 @@ export function systemPrinting(pdf: DocumentPrinter, windowsSpooler: Spooler): S
 export function setupPrinting(deps: PrintingDeps): PrintQueue {
   const { service } = deps.kiosk;
   const { spooler, document } = deps.system;
+  // The queue asks for each waiting job whether the kiosk is offline, which is too often to build a view. That change is published at once.
+  let published = service.view();
   const queue = new PrintQueue({
-    kiosk: service.view().kiosk.id,
+    kiosk: published.kiosk.id,
     saved: deps.savedQueue,
     ticketFolder: deps.ticketFolder,
     spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
-    isOffline: () => service.view().reserve?.alone === true,
+    isOffline: () => published.reserve?.alone === true,
     // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),
@@ -64,6 +66,9 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     firstLookMs: FIRST_POLL_MS,
   });
   // Jobs wait for a majority or for the outcome of a sale. Either changes the view.
-  service.subscribe(({ connection }) => connection !== 'starting' && setTimeout(() => queue.resume(), RESUME_DELAY_MS));
+  service.subscribe((view) => {
+    published = view;
+    if (view.connection !== 'starting') setTimeout(() => queue.resume(), RESUME_DELAY_MS);
+  });
   return queue;
 }

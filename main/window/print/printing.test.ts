@@ -1,0 +1,29 @@
+import { expect, it, vi } from 'vitest';
+import type { KioskView } from '../../../shared/api/service';
+import { type PrintingDeps, setupPrinting } from './printing';
+
+it('jobs that wait for a printer cost the kiosk no views, and follow it offline', async () => {
+  const online = { kiosk: { id: 1 }, connection: 'selling', reserve: null } as KioskView;
+  const view = vi.fn(() => online);
+  const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
+  const printers = vi.fn(async () => []);
+  const queue = setupPrinting({
+    kiosk: { service: { view, subscribe, sale: () => null } },
+    savedQueue: { jobs: [], choice: null, records: { add: async () => {}, save: async () => {} } },
+    system: { spooler: { printers } },
+    log: expect.unreachable,
+  } as unknown as PrintingDeps);
+  try {
+    view.mockClear();
+    const tickets = Array.from({ length: 50 }, (_, index) => ({ event: 'match', number: index + 1 }));
+    await queue.add({ sale: { sale: '2.1' } as never, clerk: 'ann', tickets, printer: 'missing', paper: 'ticket' });
+    // Each round begins by asking for the printers.
+    await expect.poll(() => printers.mock.calls.length).toBeGreaterThan(1);
+    expect(view).not.toHaveBeenCalled();
+
+    for (const [listener] of subscribe.mock.calls) listener({ ...online, reserve: { alone: true } as never });
+    await expect.poll(() => queue.view().jobs.map(({ reason }) => reason)).toEqual(tickets.map(() => 'no_majority'));
+  } finally {
+    await queue.end();
+  }
+});
