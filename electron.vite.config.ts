@@ -32,7 +32,7 @@ export default defineConfig({
         input: {
           window: entry('main/window/index.ts'),
           worker: entry('main/window/worker.ts'),
-          kiosk: entry('main/kiosk/headless.ts'),
+          kiosk: entry('main/cli/kiosk.ts'),
           client: entry('main/client/index.ts'),
           site: entry('main/site/index.ts'),
           verify: entry('main/signing/index.ts'),

@@ -6,7 +6,7 @@ import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { fromCaller } from '../site/folders';
 import { loadSite } from '../site/load';
-import type { Output } from '../site/program';
+import type { Output } from '../cli/site';
 import { ownCommand } from '../site/remedies';
 import { loadDroppedPublicKeys, loadTicketPublicKeys } from '../site/ticketKeys';
 import { isSignedBy } from './exportFile';

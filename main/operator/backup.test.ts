@@ -7,7 +7,7 @@ import { ZERO_BALLOT } from '../../shared/ballot';
 import { expectMode } from '../../shared/testing/platform';
 import { highWaterMarkFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
-import { runSite } from '../site/program';
+import { runSite } from '../cli/site';
 import { Store } from '../storage';
 import { Tickets } from '../tickets';
 import { runAudit } from './audit';

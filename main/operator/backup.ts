@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { APP_VERSION } from '../../shared/version';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { fromCaller } from '../site/folders';
-import type { Output } from '../site/program';
+import type { Output } from '../cli/site';
 import { ownCommand } from '../site/remedies';
 import { loadTicketKey } from '../site/ticketKeys';
 import { readArchive, SnapshotFolder } from '../storage';

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { highWaterMarkFolder } from '../site/folders';
-import { runSite } from '../site/program';
+import { runSite } from '../cli/site';
 import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
 import { runBackup } from './backup';

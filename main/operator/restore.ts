@@ -5,7 +5,7 @@ import { recoveryAfter } from '../kiosk/splitBrainGuard';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { fromCaller, highWaterMarkFolder } from '../site/folders';
-import type { Output } from '../site/program';
+import type { Output } from '../cli/site';
 import { ownCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';

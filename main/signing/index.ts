@@ -1,5 +1,5 @@
 import { endWith } from '../program';
-import { runVerify } from './program';
+import { runVerify } from '../cli/verify';
 
 /** The program `npm run verify`. */
 void endWith(

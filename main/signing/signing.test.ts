@@ -7,11 +7,11 @@ import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TicketCode } from '../../shared/domain/codes';
 import { loadSite, siteFileIn } from '../site/load';
-import { runSite } from '../site/program';
+import { runSite } from '../cli/site';
 import { loadTicketKey } from '../site/ticketKeys';
 import { fromBase32, toBase32 } from './base32';
 import { type TicketKey, ticketCode, verifyCode } from './code';
-import { runVerify } from './program';
+import { runVerify } from '../cli/verify';
 
 function newKey(uid: string): TicketKey {
   const { privateKey, publicKey } = generateKeyPairSync('ed25519');

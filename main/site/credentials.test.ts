@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
 import { Credentials } from './credentials';
 import { type Bundle, bundleFolder, loadBundle, readExpiry, siteFileIn } from './load';
-import { runSite } from './program';
+import { runSite } from '../cli/site';
 
 const HOUR_MS = 60 * 60 * 1000;
 const QUIET = { out: () => undefined, error: () => undefined };

@@ -1,5 +1,5 @@
 import { endWith } from '../program';
-import { runSite } from './program';
+import { runSite } from '../cli/site';
 
 /** The program `npm run site`. */
 void endWith(

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
 import { loadBundle, loadSite } from './load';
-import { runSite } from './program';
+import { runSite } from '../cli/site';
 import {
   gatherProvisioning,
   installProvisioning,

@@ -7,7 +7,7 @@ import { parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { createAuthority, createKioskCertificate } from './authority';
 import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial, siteFileIn } from './load';
-import { runSite } from './program';
+import { runSite } from '../cli/site';
 
 let root: string;
 /** A site of three kiosks. Tests may read and copy it but not change it. */

@@ -62,7 +62,7 @@ function setupApp(): void {
 /** Runs one of the operator's programs in this process, without a window. */
 async function runProgram(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(homeFolder(), 'tools'));
-  const { runTool } = await import('./tools');
+  const { runTool } = await import('../cli/tool');
   app.exit(await runTool(argv));
 }
 

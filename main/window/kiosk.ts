@@ -1,7 +1,7 @@
 import type { Worker } from 'node:worker_threads';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
-import { type KioskArguments, readKioskArguments } from '../kiosk/arguments';
+import { type KioskArguments, readKioskArguments } from '../cli/kioskArguments';
 import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { isKioskId, NAME_ID } from '../../shared/constants';
-import { readKioskArguments } from '../kiosk/arguments';
+import { readKioskArguments } from '../cli/kioskArguments';
 import { dataFolder, installationFile, installedSiteFile } from '../site/folders';
 
 /** What is needed to open a kiosk's window. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runSite } from '../../main/site/program';
+import { runSite } from '../../main/cli/site';
 import { openProvisioning } from '../../main/site/provisioning';
 import { prepareSite } from './site.mjs';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { build } from 'vite';
 
 const ROOT = path.resolve(import.meta.dirname, '../../..');
-const ENTRIES = { kiosk: 'main/kiosk/headless.ts', site: 'main/site/index.ts' };
+const ENTRIES = { kiosk: 'main/cli/kiosk.ts', site: 'main/site/index.ts' };
 
 /** A change of the sources: in this file, the first text becomes the second one. */
 export type Change = readonly [file: string, from: string, to: string];

@@ -17,7 +17,7 @@ import { startEndpoint } from '../../client/endpoint';
 import { createKioskCertificate } from '../../site/authority';
 import { readAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
-import { runSite } from '../../site/program';
+import { runSite } from '../../cli/site';
 import { checkRuntime } from './checks';
 import { examine, runDoctor } from './doctor';
 import { checkFonts, hasLetter } from './fonts';

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { TimeoutError, withTimeout } from '../../../shared/timeout';
 import { dataFolder, demoSiteFile, fromCaller } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
-import type { Output } from '../../site/program';
+import type { Output } from '../../cli/site';
 import { ownCommand, renewal } from '../../site/remedies';
 import { parseKioskId } from '../place';
 import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';

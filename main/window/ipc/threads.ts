@@ -4,7 +4,7 @@ import type { IpcReply, Update, WindowMode } from '../../../shared/api/ipc';
 import type { Catalogue } from '../../../shared/i18n/catalogue';
 import type { Language } from '../../../shared/i18n/languages';
 import type { RunningKiosk } from '../../kiosk';
-import type { KioskArguments } from '../../kiosk/arguments';
+import type { KioskArguments } from '../../cli/kioskArguments';
 import type { DocumentPrinter, Spooler } from '../../printing';
 import type { Desktop } from '../../requests/routes';
 import type { Installation } from '../../site/installation';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { KioskArguments } from '../../kiosk/arguments';
+import type { KioskArguments } from '../../cli/kioskArguments';
 import { endLog, log } from '../../kiosk/failStop';
 import { printFolder, Records } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';

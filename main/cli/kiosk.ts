@@ -1,7 +1,7 @@
 import { LogFile } from '../status/logFile';
-import { readKioskArguments } from './arguments';
-import { endLog, failStop, keepLog, limitShutdown, log } from './failStop';
-import { startKiosk } from './index';
+import { readKioskArguments } from './kioskArguments';
+import { endLog, failStop, keepLog, limitShutdown, log } from '../kiosk/failStop';
+import { startKiosk } from '../kiosk/index';
 
 /** A kiosk without a window: `npm run kiosk -- <kiosk_id> --headless`. */
 

@@ -1,6 +1,6 @@
 import { installedSiteFile } from '../site/folders';
 import { findUnattended, installUnattended, readInstallation } from '../site/installation';
-import type { Output } from '../site/program';
+import type { Output } from './site';
 
 const OUTPUT: Output = {
   out: (text) => process.stdout.write(text),
@@ -19,7 +19,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   client: {
     what: 'commands for a running kiosk: show, status, buy, add_kiosk ...',
     ofSite: true,
-    run: async (args) => (await import('../client/program')).runClient(args),
+    run: async (args) => (await import('./client')).runClient(args),
   },
   doctor: {
     what: 'checks ports, clocks, certificates, disk, printer and peers, and says what to do',
@@ -44,7 +44,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   verify: {
     what: "checks whether a ticket's code was signed by the site",
     ofSite: true,
-    run: async (args) => (await import('../signing/program')).runVerify(args, OUTPUT),
+    run: async (args) => (await import('./verify')).runVerify(args, OUTPUT),
   },
   provision: {
     what: 'sets up this machine from a provisioning file, or installs renewed certificates',
@@ -54,7 +54,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   site: {
     what: 'makes a site, its certificates, keys and provisioning files',
     ofSite: false,
-    run: async (args) => (await import('../site/program')).runSite(args, OUTPUT),
+    run: async (args) => (await import('./site')).runSite(args, OUTPUT),
   },
 };
 const DONE = 0;

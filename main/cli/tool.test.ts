@@ -3,10 +3,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { install, readInstallation, writeInstallation } from '../site/installation';
-import { runSite } from '../site/program';
+import { runSite } from './site';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
-import { toolWords } from './commandLine';
-import { runTool, TOOLS_HELP } from './tools';
+import { toolWords } from '../window/commandLine';
+import { runTool, TOOLS_HELP } from './tool';
 
 let root: string;
 let home: string;

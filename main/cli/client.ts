@@ -3,9 +3,9 @@ import { HELP_TEXT } from '../../shared/commands/commandLine';
 import { dataFolder, demoSiteFile } from '../site/folders';
 import { findKiosk, loadSite } from '../site/load';
 import { isInstalled, ownCommand } from '../site/remedies';
-import { type ClientArguments, readClientArguments } from './arguments';
-import { Client, type Place } from './client';
-import { Output } from './output';
+import { type ClientArguments, readClientArguments } from '../client/arguments';
+import { Client, type Place } from '../client/client';
+import { Output } from '../client/output';
 
 const USAGE_ERROR = 2;
 /** Exit status after an internal error. */

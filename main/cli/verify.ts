@@ -4,7 +4,7 @@ import { demoSiteFile, fromCaller } from '../site/folders';
 import { loadSite } from '../site/load';
 import { ownCommand } from '../site/remedies';
 import { loadTicketPublicKeys } from '../site/ticketKeys';
-import { verifyCode } from './code';
+import { verifyCode } from '../signing/code';
 
 const VERIFY_HELP = `${ownCommand('verify')} <code> [--site FILE] [--json]
 
