@@ -2,11 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { FAILURE_STATUS, runProgram, UsageError } from '../main/cli/command';
 import { ROOT } from './app';
 import { evening, latency, outage } from './compare';
 import { durability } from './durability';
 import { growth } from './growth';
-import { HELP, type Options, parseOptions } from './options';
+import { defineProgram, type Options } from './options';
 import { drawChart, formatTable, judge, type Row } from './report';
 import { install, progress } from './system';
 import { click, frames, memory, scroll, start, withBaseline } from './window';
@@ -21,14 +22,9 @@ const BENCHES: Record<string, Record<string, Part>> = {
   durability: { durability },
 };
 
-/** Returns whether all bounds hold. */
-async function main(): Promise<boolean> {
-  const options = parseOptions();
+async function main(options: Options): Promise<void> {
   const parts = Object.entries(BENCHES[options.bench] ?? {}).filter(([name]) => name === (options.only ?? name));
-  if (options.help || parts.length === 0) {
-    process.stdout.write(HELP);
-    return options.help === true;
-  }
+  if (parts.length === 0) throw new UsageError(`${options.bench} has no part "${options.only}"`);
   if (process.platform !== 'linux') throw new Error('the benches need Linux');
   install('xwininfo', 'x11-utils');
   const folder = mkdtempSync(path.join(options.data, 'qk-bench-'));
@@ -46,7 +42,7 @@ async function main(): Promise<boolean> {
     if (rows.length > 0) process.stdout.write(formatTable(rows));
   }
   if (options.out !== undefined) save(options.out, rows, options);
-  return rows.every((row) => judge(row) !== 'MISSED');
+  if (rows.some((row) => judge(row) === 'MISSED')) process.exitCode = FAILURE_STATUS;
 }
 
 /** Writes the rows to a folder, with what they depend on. */
@@ -66,10 +62,7 @@ function save(out: string, rows: readonly Row[], { bench, passes, seconds, round
 }
 
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => process.exit(1));
-main().then(
-  (holds) => process.exit(holds ? 0 : 1),
-  (error: Error) => {
-    progress(error.message);
-    process.exit(1);
-  },
-);
+runProgram(defineProgram(Object.keys(BENCHES), main)).then(process.exit, (error: Error) => {
+  progress(error.message);
+  process.exit(FAILURE_STATUS);
+});

@@ -1,11 +1,22 @@
 import os from 'node:os';
-import path from 'node:path';
-import { parseArgs } from 'node:util';
+import { Argument } from 'commander';
+import { createProgram } from '../main/cli/command';
+import { parsePath, wholeNumber } from '../main/cli/options';
 
-export const HELP = `npm run bench -- [compare|window|growth|durability] [options]
+export interface Options {
+  readonly bench: string;
+  readonly only?: string;
+  readonly passes: number;
+  readonly seconds: number;
+  readonly rounds: number;
+  readonly count: number;
+  readonly baseline?: string;
+  readonly data: string;
+  readonly out?: string;
+}
 
-Every bench runs the Electron app on this machine, each kiosk with its window open on a virtual display. They need Linux.
-
+const BENCHES_HELP = `
+Benches and their parts:
   compare     latency   three kiosks next to three nodes of etcd: one client, and 64 clients
               outage    the same after the leader is killed (--rounds times) or paused (half as often)
               evening   the processor time of a kiosk while clerks sell and print one sale per second
@@ -17,54 +28,32 @@ Every bench runs the Electron app on this machine, each kiosk with its window op
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
 
-  --only PART     run one part of compare or window
-  --passes 5      how often latency, evening and growth repeat a measurement
-  --seconds 3     the length of a pass; a warm-up and a pass of the evening take three times as long
-  --rounds 20
-  --count N       default: 100000 for window, 1000000 for growth
-  --baseline DIR  another built checkout to measure in evening, start and click; the evening's bound is a third of its time
-  --data DIR      the folder for all data, on the disk to measure; default: ${os.tmpdir()}
-  --out DIR       write all samples there as JSON, and the chart of compare
+The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.`;
 
-The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.
-`;
-
-export type Options = ReturnType<typeof parseOptions>;
-
-/** Reads the command line. @throws Error if an option is unknown or out of range */
-export function parseOptions() {
-  const text = { type: 'string' } as const;
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      only: text,
-      passes: text,
-      seconds: text,
-      rounds: text,
-      count: text,
-      baseline: text,
-      data: text,
-      out: text,
-      help: { type: 'boolean' },
-    },
-  });
-  const number = (name: keyof typeof values, fallback: number, most: number) => {
-    const value = Number(values[name] ?? fallback);
-    if (Number.isInteger(value) && value >= 1 && value <= most) return value;
-    throw new Error(`--${name} must be a whole number from 1 to ${most}, not ${values[name]}`);
-  };
-  const folder = (given?: string) => given && path.resolve(process.env.INIT_CWD ?? '', given);
-  const bench = positionals.join(' ') || 'compare';
-  return {
-    bench,
-    help: values.help,
-    only: values.only,
-    passes: number('passes', 5, 100),
-    seconds: number('seconds', 3, 30),
-    rounds: number('rounds', 20, 1_000),
-    count: number('count', bench === 'growth' ? 1_000_000 : 100_000, 1_000_000),
-    baseline: folder(values.baseline),
-    data: folder(values.data) ?? os.tmpdir(),
-    out: folder(values.out),
-  };
+/** Returns the command line of the benches. @param run runs the bench that it selects */
+export function defineProgram(benches: readonly string[], run: (options: Options) => Promise<void>) {
+  return createProgram('npm run bench --')
+    .description(
+      'Every bench runs the Electron app on this machine, each kiosk with its window open on a virtual display. They need Linux.',
+    )
+    .addHelpText('after', BENCHES_HELP)
+    .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
+    .option('--only <part>', 'run one part of compare or window')
+    .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', wholeNumber('--passes', 1, 100), 5)
+    .option(
+      '--seconds <n>',
+      'the length of a pass; a warm-up and a pass of the evening take three times as long',
+      wholeNumber('--seconds', 1, 30),
+      3,
+    )
+    .option('--rounds <n>', 'how often outage, start and click repeat', wholeNumber('--rounds', 1, 1_000), 20)
+    .option('--count <n>', 'the number of sales (default: 100000 for window, 1000000 for growth)', wholeNumber('--count', 1, 1_000_000))
+    .option(
+      '--baseline <dir>',
+      "another built checkout to measure in evening, start and click; the evening's bound is a third of its time",
+      parsePath,
+    )
+    .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())
+    .option('--out <dir>', 'write all samples there as JSON, and the chart of compare', parsePath)
+    .action((bench: string, options) => run({ bench, count: bench === 'growth' ? 1_000_000 : 100_000, ...options }));
 }

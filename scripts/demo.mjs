@@ -49,8 +49,8 @@ function readArguments(args) {
 async function makeSite(folder) {
   const site = path.join(folder, 'site');
   const season = seasonFile();
-  const program = path.join(ROOT, 'out', 'main', 'site.js');
-  execFileSync(process.execPath, [program, 'create', site, '--site', 'demo', '--kiosks', '4', '--members', '3', '--from', season]);
+  const program = path.join(ROOT, 'out', 'main', 'cli.js');
+  execFileSync(process.execPath, [program, 'site', 'create', site, '--site', 'demo', '--kiosks', '4', '--members', '3', '--from', season]);
   const file = path.join(site, 'site.json');
   await placeAtFreePorts(file);
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), demo: true }));

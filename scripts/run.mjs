@@ -1,11 +1,10 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { hasDisplay } from './setup/libraries.mjs';
 import { ROOT } from './setup/paths.mjs';
-import { giveUp, SetupError, say } from './setup/report.mjs';
+import { giveUp, say } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { DEMO_KIOSKS, demoFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
@@ -14,32 +13,14 @@ import { electronCommand, passOn, pictureFile } from './start/electron.mjs';
 /** `npm run kiosk|client|site|verify|simulate|bench|nemesis -- ...`: installs what is missing, then runs the program. */
 const [program = '', ...args] = process.argv.slice(2);
 
-const USAGE_ERROR = 2;
-const KIOSK_USE = 'npm run kiosk -- <kiosk_id> [--site FILE] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
-const KIOSK_HELP = `${KIOSK_USE}
-
-Runs one kiosk in a window. Ctrl-C stops it, and so does the client's command stop. Closing the window kills the process, like
-a power cut. The same command starts the kiosk again, with its data.
-
-  --site FILE   the site's site.json, next to the kiosk's certificates; default: the demo site of npm start
-  --data DIR    the folder for its data; default: the site's folder in $QUORUM_HOME or in your data folder
-  --headless    run without a window, on plain Node
-  --metrics P   serve metrics for Prometheus on port P, path /metrics, for this machine only; HOST:P also serves others
-  --rejoin      set the data aside and join the site as a new kiosk. To let it vote again: change readmit <kiosk_id>
-`;
-const KIOSK_OPTIONS = {
-  site: { type: 'string' },
-  data: { type: 'string' },
-  headless: { type: 'boolean' },
-  rejoin: { type: 'boolean' },
-  metrics: { type: 'string' },
-  help: { type: 'boolean', short: 'h' },
-};
+/** The developers' programs have bundles of their own. All others are subcommands of cli.js. */
+const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
 
 /** Runs the program in this process, so that it gets all signals and standard streams. */
-async function become(name) {
+async function runInProcess() {
+  const [name, words] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
   const file = path.join(ROOT, 'out', 'main', `${name}.js`);
-  process.argv = [process.argv[0], file, ...args];
+  process.argv = [process.execPath, file, ...words];
   await import(pathToFileURL(file).href);
 }
 
@@ -64,41 +45,29 @@ async function kioskWindow(kiosk, siteFile) {
   });
 }
 
-/** Reads only the arguments that this script needs. The kiosk reads them all. */
-function readKiosk() {
+/** Returns the kiosk to open a window for. It returns null for `--headless`, `--help` and wrong arguments, which cli.js handles. */
+function findWindowKiosk() {
+  const text = /** @type {const} */ ({ type: 'string' });
   try {
-    return parseArgs({ args, options: KIOSK_OPTIONS, allowPositionals: true });
-  } catch (error) {
-    say(`${error.message.split(/[.\n]/)[0]}; use: ${KIOSK_USE}`);
-    return process.exit(USAGE_ERROR);
+    const { values, positionals } = parseArgs({
+      args,
+      options: { site: text, data: text, metrics: text, rejoin: { type: 'boolean' } },
+      allowPositionals: true,
+    });
+    const siteFile = path.resolve(process.env.INIT_CWD ?? '', values.site ?? path.join(demoFolder(), 'site.json'));
+    return positionals[0] === undefined ? null : { id: positionals[0], siteFile };
+  } catch {
+    return null;
   }
-}
-
-async function kiosk() {
-  const { values, positionals } = readKiosk();
-  if (values.help) {
-    process.stdout.write(KIOSK_HELP);
-    return;
-  }
-  const [id] = positionals;
-  if (id === undefined) {
-    say(`give the kiosk's number; use: ${KIOSK_USE}`);
-    process.exit(USAGE_ERROR);
-  }
-  const siteFile = path.resolve(process.env.INIT_CWD ?? process.cwd(), values.site ?? path.join(demoFolder(), 'site.json'));
-  if (!values.headless) return kioskWindow(id, siteFile);
-  await setup({ window: false });
-  return become('kiosk');
 }
 
 async function main() {
-  if (program === 'kiosk') return kiosk();
+  const kiosk = program === 'kiosk' ? findWindowKiosk() : null;
+  if (kiosk !== null) return kioskWindow(kiosk.id, kiosk.siteFile);
   // Programs without a window don't need Electron.
   const window = program === 'bench' && !args.includes('--help');
   await setup({ window, virtualDisplay: window, faults: program === 'nemesis' });
-  return become(program);
+  return runInProcess();
 }
 
-if (!existsSync(path.join(ROOT, 'package.json')) || !readFileSync(path.join(ROOT, 'package.json'), 'utf8').includes(`run.mjs ${program}"`))
-  giveUp(new SetupError(`there is no program "${program}"`));
 main().catch(giveUp);

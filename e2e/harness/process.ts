@@ -16,9 +16,9 @@ const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
 /** A program and its arguments. */
 export type Command = readonly string[];
 
-/** Returns the command that starts one of the product's programs, such as `kiosk`, `client` or `site`. */
+/** Returns the command that starts a subcommand of the command-line program, such as `kiosk`, `client` or `site`. */
 export function programCommand(name: string, programs = PROGRAMS): Command {
-  return [process.execPath, path.join(programs, `${name}.js`)];
+  return [process.execPath, path.join(programs, 'cli.js'), name];
 }
 
 /**

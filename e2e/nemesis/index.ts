@@ -4,28 +4,11 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
+import { Option } from 'commander';
+import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
+import { wholeNumber } from '../../main/cli/options';
 import { type Course, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
-
-const HELP = `npm run nemesis -- [--runs 20] [--seconds 20] [--seed N] [--cuts 3|5 [--most N]] [--reserves] [--keep] [--report FILE]
-
-Runs real kiosks and clients with real faults: kiosks are killed and paused, packets are cut off, lost and delayed, clocks
-jump, a disk is full, and members change. Then it checks what the clients saw: every request took effect at most once, no
-ticket was sold twice, no cancelled sale came back, and all answers fit one order of events (linearizability).
-
-  --runs N      number of runs (20; 1 with --cuts or --reserves)
-  --seconds N   length of each run (20); its faults are repeated if the clients got too little done
-  --seed N      seed of the first run; the next ones count up. A seed repeats the faults, but not the exact timing
-  --cuts N      instead: N kiosks, with every minority cut off in one or both directions
-  --most N      at most this many of those cuts
-  --reserves    instead: three kiosks with reserves are cut off in turn, then all at once, and must go on selling. Then the
-                event is sold out. Every sale must be in the log once, and no number on two tickets
-  --keep        keep the folders of all runs, not only of failed ones
-  --report F    also write the results to a file, as JSON
-
-Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime.
-`;
 
 const RUNS = 20;
 const SECONDS = 20;
@@ -38,42 +21,28 @@ const RESULT_FILE = 'result.json';
 /** The longest time for the cuts. */
 const CUTS_S = 240;
 
-async function main(): Promise<boolean> {
-  const { values } = parseArgs({
-    options: {
-      runs: { type: 'string' },
-      seconds: { type: 'string', default: String(SECONDS) },
-      seed: { type: 'string', default: String(Math.floor(Math.random() * SEEDS)) },
-      cuts: { type: 'string' },
-      most: { type: 'string' },
-      reserves: { type: 'boolean', default: false },
-      keep: { type: 'boolean', default: false },
-      report: { type: 'string' },
-      /** One run in this folder, inside the sandbox. */
-      within: { type: 'string' },
-      help: { type: 'boolean', default: false },
-    },
-  });
-  if (values.help) {
-    process.stdout.write(HELP);
-    return true;
-  }
-  if (values.within !== undefined) {
-    await single(values.within);
-    return true;
-  }
-  if (values.reserves && values.cuts !== undefined) throw new Error('use either --reserves or --cuts');
-  const course: Course = values.reserves
+interface Options {
+  readonly runs?: number;
+  readonly seconds: number;
+  readonly seed?: number;
+  readonly cuts?: number;
+  readonly most?: number;
+  readonly reserves?: true;
+  readonly keep?: true;
+  readonly report?: string;
+  readonly within?: string;
+}
+
+async function main(options: Options): Promise<void> {
+  if (options.within !== undefined) return single(options.within);
+  const { seconds, cuts, most = Number.MAX_SAFE_INTEGER } = options;
+  const course: Course = options.reserves
     ? { kind: 'reserves' }
-    : values.cuts === undefined
-      ? { kind: 'drawn', seconds: whole(values.seconds, 'seconds', 1, SECONDS_MAX) }
-      : {
-          kind: 'cuts',
-          kiosks: whole(values.cuts, 'cuts', 3, 5),
-          most: values.most === undefined ? Number.MAX_SAFE_INTEGER : whole(values.most, 'most', 1, SECONDS_MAX),
-        };
-  const runs = whole(values.runs ?? String(course.kind === 'drawn' ? RUNS : 1), 'runs', 1, SECONDS_MAX);
-  const first = whole(values.seed, 'seed', 0, Number.MAX_SAFE_INTEGER);
+    : cuts === undefined
+      ? { kind: 'drawn', seconds }
+      : { kind: 'cuts', kiosks: cuts, most };
+  const runs = options.runs ?? (course.kind === 'drawn' ? RUNS : 1);
+  const first = options.seed ?? Math.floor(Math.random() * SEEDS);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
   const results: RunResult[] = [];
@@ -82,13 +51,13 @@ async function main(): Promise<boolean> {
     const result = await inSandbox(sandbox, place, { seed: first + index, course });
     results.push(result);
     tell(result, place);
-    if (result.ok && !values.keep) await rm(place, { recursive: true, force: true });
+    if (result.ok && !options.keep) await rm(place, { recursive: true, force: true });
   }
-  if (values.report !== undefined) await writeFile(values.report, JSON.stringify(results));
+  if (options.report !== undefined) await writeFile(options.report, JSON.stringify(results));
   const failed = results.filter(({ ok }) => !ok).length;
-  if (failed === 0 && !values.keep) await rm(folder, { recursive: true, force: true });
+  if (failed === 0 && !options.keep) await rm(folder, { recursive: true, force: true });
   process.stdout.write(`${runs - failed} of ${runs} runs clean, seeds ${first} to ${first + runs - 1}\n`);
-  return failed === 0;
+  if (failed > 0) process.exitCode = FAILURE_STATUS;
 }
 
 /** Starts this program again in its own namespaces, for one run with a time limit. */
@@ -131,19 +100,37 @@ function tell({ seed, ok, report, missing, faults, figures }: RunResult, folder:
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
-function whole(text: string, name: string, least: number, most: number): number {
-  const value = Number(text);
-  if (!/^\d{1,16}$/.test(text) || value < least || value > most)
-    throw new Error(`--${name} must be from ${least} to ${most}, not "${text}"`);
-  return value;
-}
+const program = createProgram('npm run nemesis --')
+  .description(
+    'Runs real kiosks and clients with real faults: kiosks are killed and paused, packets are cut off, lost and delayed, clocks jump, ' +
+      'a disk is full, and members change. Then it checks what the clients saw: every request took effect at most once, no ticket was ' +
+      'sold twice, no cancelled sale came back, and all responses fit one order of events (linearizability).\n\n' +
+      'Cuts, losses, delays and the full disk need Linux namespaces, iproute2 and iptables. Clock jumps need libfaketime.',
+  )
+  .option('--runs <n>', `the number of runs (default: ${RUNS}; 1 with --cuts or --reserves)`, wholeNumber('--runs', 1, SECONDS_MAX))
+  .option(
+    '--seconds <n>',
+    'the length of a run; its faults are repeated if too little got done',
+    wholeNumber('--seconds', 1, SECONDS_MAX),
+    SECONDS,
+  )
+  .option(
+    '--seed <n>',
+    'the seed of the first run; the next ones count up. It repeats the faults, not the timing',
+    wholeNumber('--seed', 0),
+  )
+  .option('--cuts <n>', 'instead: n kiosks, with every minority cut off in one or both directions', wholeNumber('--cuts', 3, 5))
+  .option('--most <n>', 'at most this many of those cuts', wholeNumber('--most', 1, SECONDS_MAX))
+  .addOption(
+    new Option(
+      '--reserves',
+      'instead: three kiosks with reserves are cut off in turn, then all at once, and must go on selling. Then the event is sold out. ' +
+        'Every sale must be in the log once, and no number on two tickets',
+    ).conflicts('cuts'),
+  )
+  .option('--keep', 'keep the folders of all runs, not only of failed ones')
+  .option('--report <file>', 'also write the results to a file, as JSON')
+  .addOption(new Option('--within <folder>', 'do one run in this folder, inside the sandbox').hideHelp())
+  .action(main);
 
-main().then(
-  (good) => {
-    process.exit(good ? 0 : 1);
-  },
-  (error: Error) => {
-    process.stderr.write(`${error.message}\n`);
-    process.exit(2);
-  },
-);
+void runProgram(program).then(process.exit);

@@ -45,7 +45,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
   const data = (id: number) => path.join(wine.folder, `kiosk ${id}`);
   const options = (id: number) => [String(id), '--site', toWindowsPath(siteFile), '--data', toWindowsPath(data(id))];
   const running = new Map<number, WindowsProcess>();
-  const start = async (id: number, kiosk = node('out/main/kiosk.js', ...options(id))) => {
+  const start = async (id: number, kiosk = node('out/main/cli.js', 'kiosk', ...options(id))) => {
     running.set(id, kiosk);
     await waitForReady(kiosk);
   };
@@ -55,7 +55,7 @@ it('kiosks on Windows sell, survive a kill, restart, notice a copied folder and 
     await kiosk.exited;
   };
   const request = async (id: number, ...command: string[]) => {
-    const { output } = await node('out/main/client.js', ...options(id), '--json', ...command).exited;
+    const { output } = await node('out/main/cli.js', 'client', ...options(id), '--json', ...command).exited;
     return JSON.parse(output.match(/^\{.*/gm)?.at(-1) ?? JSON.stringify({ output }));
   };
   /** Repeats one request until the kiosks have a leader. */

@@ -1,43 +1,86 @@
 import { createInterface } from 'node:readline';
+import type { Command } from 'commander';
+import type { KioskId } from '../../shared/ballot';
 import { HELP_TEXT } from '../../shared/commands/commandLine';
-import { dataFolder, demoSiteFile } from '../site/folders';
-import { findKiosk, loadSite } from '../site/load';
-import { isInstalled, ownCommand } from '../site/remedies';
-import { type ClientArguments, readClientArguments } from '../client/arguments';
-import { Client, type Place } from '../client/client';
+import { Client, type DataFolder } from '../client/client';
 import { Output } from '../client/output';
+import { locateKiosk } from '../operator/location';
+import { isInstalled, ownCommand } from '../site/remedies';
+import { CommandError, printError, UsageError } from './command';
+import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
 
-const USAGE_ERROR = 2;
-/** Exit status after an internal error. */
+/** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
 const FATAL_STATUS = 70;
-/** Most lines of a prompt that wait for answers. Then it stops reading. */
+/** The prompt stops reading while this many lines wait for their responses. */
 const IN_FLIGHT_MAX = 1_000;
 
-const USAGE = `${ownCommand('client')} <kiosk_id> [--site FILE] [--data DIR] [--json] [command ...]
-
-Without a command it reads commands, one per line, and does not wait for an answer before the next. End with Ctrl-D.
-Exit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.
-
-${HELP_TEXT}
-`;
-
-async function locate({ kiosk, site, data }: ClientArguments): Promise<Place> {
-  if (data !== null) return { ok: true, data };
-  const file = site ?? demoSiteFile();
-  const loaded = await loadSite(file);
-  if (!loaded.ok) return loaded;
-  const found = findKiosk(loaded.value, file, kiosk);
-  return found.ok ? { ok: true, data: dataFolder(loaded.value.site, kiosk) } : found;
+interface Options extends PathOptions {
+  readonly json?: true;
 }
 
-/** The command that starts this kiosk. */
-function startCommand({ kiosk, site, data }: ClientArguments): string {
+export function define(command: Command, installedSite?: string): void {
+  command
+    .description(
+      'Sends a command to a running kiosk. Without a command it reads commands, one per line, and does not wait for an answer ' +
+        'before it sends the next. End with Ctrl-D.',
+    )
+    .argument('<kiosk_id>', "the kiosk's number")
+    .argument('[command...]', 'one of the commands below')
+    .addOption(siteOption(installedSite))
+    .addOption(dataOption())
+    .option('--json', 'print each answer as one line of JSON')
+    // The other options belong to the clerk's command, as in `buy 2 --id a1`.
+    .allowUnknownOption()
+    // Standard output carries only responses.
+    .configureOutput({ writeOut: (text) => process.stderr.write(text) })
+    .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
+    .action(async (id: string, words: readonly string[], options: Options) => {
+      const unknown = [id, words[0]].find((word) => word?.startsWith('--'));
+      if (unknown !== undefined) throw new UsageError(`unknown option '${unknown}'`);
+      const line = words.length === 0 ? null : words.join(' ');
+      if (line?.trim() === '') throw new UsageError('the command is empty; leave it out for a prompt, or try help');
+      process.exitCode = await runClient(parseKioskId(id), line, options).catch((error: Error) => {
+        throw new CommandError(error.stack ?? error.message, FATAL_STATUS);
+      });
+    });
+}
+
+/** Sends one line, or for null all lines of standard input. @returns the exit status */
+async function runClient(kiosk: KioskId, line: string | null, options: Options): Promise<number> {
+  // The reader of a pipe has gone, as in `show | head`.
+  process.stdout.on('error', () => process.exit());
+  const client = new Client({
+    json: options.json === true,
+    dataFolder: await findDataFolder(kiosk, options),
+    startCommand: formatStartCommand(kiosk, options),
+    output: new Output(process.stdout),
+    printProgress: printError,
+  });
+  try {
+    if (line === null) await prompt(client, kiosk);
+    else await client.run(1, line);
+  } finally {
+    // An open connection would keep the process from ending.
+    await client.close();
+  }
+  return client.exitStatus;
+}
+
+/** With `--data`, the client needs no site file. */
+async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<DataFolder> {
+  if (options.data !== undefined) return { ok: true, data: options.data };
+  const location = await locateKiosk(kiosk, options);
+  return location.ok ? { ok: true, data: location.value.data } : location;
+}
+
+/** Returns the command that starts this kiosk. */
+function formatStartCommand(kiosk: KioskId, { site, data }: PathOptions): string {
   // An installed kiosk needs no arguments.
   if (isInstalled()) return ownCommand('kiosk');
-  return `${ownCommand('kiosk')} ${kiosk}${site === null ? '' : ` --site ${site}`}${data === null ? '' : ` --data ${data}`}`;
+  return `${ownCommand('kiosk')} ${kiosk}${site === undefined ? '' : ` --site ${site}`}${data === undefined ? '' : ` --data ${data}`}`;
 }
 
-/** Reads commands from standard input until it ends. Resolves when all are answered. */
+/** Reads commands from standard input until it ends. Resolves when all have their responses. */
 async function prompt(client: Client, kiosk: number): Promise<void> {
   const interactive = process.stdin.isTTY === true;
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: interactive, prompt: `kiosk ${kiosk}> ` });
@@ -54,45 +97,4 @@ async function prompt(client: Client, kiosk: number): Promise<void> {
     if (running.size >= IN_FLIGHT_MAX) await Promise.race(running);
   }
   await Promise.all(running);
-}
-
-async function run(args: readonly string[]): Promise<number> {
-  const parsed = readClientArguments(args);
-  if (parsed.kind === 'help' || args.length === 0) {
-    process.stderr.write(USAGE);
-    return parsed.kind === 'help' ? 0 : USAGE_ERROR;
-  }
-  if (parsed.kind === 'wrong') {
-    process.stderr.write(`${parsed.message}; more: ${ownCommand('client')} --help\n`);
-    return USAGE_ERROR;
-  }
-  const options = parsed.value;
-  const client = new Client({
-    json: options.json,
-    place: await locate(options),
-    startCommand: startCommand(options),
-    output: new Output(process.stdout),
-    note: (text) => process.stderr.write(`${text}\n`),
-  });
-  try {
-    if (options.command === null) await prompt(client, options.kiosk);
-    else await client.run(1, options.command);
-  } finally {
-    // An open connection would keep the program from ending.
-    await client.close();
-  }
-  return client.exitStatus;
-}
-
-/** Runs `npm run client -- ...`. @returns the exit status */
-export async function runClient(args: readonly string[]): Promise<number> {
-  // Nobody reads the answers any more.
-  process.stdout.on('error', () => process.exit());
-  try {
-    return await run(args);
-  } catch (error) {
-    const { stack, message } = error as Error;
-    process.stderr.write(`${stack ?? message}\n`);
-    return FATAL_STATUS;
-  }
 }

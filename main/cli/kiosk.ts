@@ -1,27 +1,37 @@
-import { LogFile } from '../status/logFile';
-import { readKioskArguments } from './kioskArguments';
+import type { Command } from 'commander';
+import type { KioskId } from '../../shared/ballot';
+import { startKiosk } from '../kiosk';
 import { endLog, failStop, keepLog, limitShutdown, log } from '../kiosk/failStop';
-import { startKiosk } from '../kiosk/index';
+import { LogFile } from '../status/logFile';
+import { FAILURE_STATUS, print, printError } from './command';
+import { addKioskOptions, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
+import { parseKioskId } from './options';
 
-/** A kiosk without a window: `npm run kiosk -- <kiosk_id> --headless`. */
+/** Defines `kiosk`. It always runs without a window: unless `--headless` is given, `npm run kiosk` starts Electron instead. */
+export function define(command: Command): void {
+  addKioskOptions(command)
+    .description(
+      "Runs one kiosk in a window. Ctrl-C stops it, and so does the client's command stop. Closing the window kills the process, " +
+        'like a power cut. The same command starts the kiosk again, with its data.',
+    )
+    .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
+    .action((kiosk: KioskId, options: KioskOptions) => runHeadless({ kiosk, ...resolveKioskOptions(options) }));
+}
 
-failStop();
-
-async function main(): Promise<void> {
-  const args = readKioskArguments(process.argv.slice(2));
+/** Runs a kiosk until it stops, and then ends the process. */
+async function runHeadless(args: KioskArguments): Promise<never> {
+  failStop();
   const onFolder = (folder: string) => keepLog(new LogFile(folder));
-  const started = args.ok ? await startKiosk({ ...args.value, log, onFolder, onStopping: limitShutdown }) : args;
+  const started = await startKiosk({ ...args, log, onFolder, onStopping: limitShutdown });
   if (!started.ok) {
-    process.stderr.write(`${started.message}\n`);
+    printError(started.message);
     endLog();
-    process.exit(1);
+    process.exit(FAILURE_STATUS);
   }
   const { kiosk } = started;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
-  process.stdout.write(`ready ${JSON.stringify(kiosk.ready)}\n`);
+  print(`ready ${JSON.stringify(kiosk.ready)}`);
   const status = await kiosk.stopped;
   endLog();
   process.exit(status);
 }
-
-void main();

@@ -1,14 +1,19 @@
+import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
-import { KIOSK_ID_MAX } from '../../shared/constants';
-import { demoSiteFile, fromCaller } from '../site/folders';
+import { demoSiteFile } from '../site/folders';
 import { ownCommand } from '../site/remedies';
 import { type MetricsAddress, readMetricsAddress } from '../status/metricsAddress';
+import { createProgram, describeUsageError, UsageError } from './command';
+import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
+
+/** The arguments of a kiosk, with or without a window. The app reads them before it opens its window, so this module imports little. */
 
 export interface KioskArguments {
   readonly kiosk: KioskId;
   readonly sitePath: string;
+  /** Null for the default data folder. */
   readonly dataPath: string | null;
-  /** Set the data aside and join as a new kiosk. */
+  /** Whether to put the data in quarantine and join the site as a new kiosk. */
   readonly rejoin: boolean;
   /** Where metrics are served; null for nowhere. */
   readonly metrics: MetricsAddress | null;
@@ -23,40 +28,49 @@ export type KioskArgumentsResult =
       readonly unnamed: Omit<KioskArguments, 'kiosk' | 'sitePath'> | null;
     };
 
-const KIOSK_USAGE = `${ownCommand('kiosk')} <kiosk_id> [--site FILE] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]`;
+export interface KioskOptions extends PathOptions {
+  readonly rejoin?: true;
+  readonly metrics?: MetricsAddress | 'off';
+}
 
-const METRICS_OFF = 'off';
+const USAGE = '<kiosk_id> [--site FILE] [--data DIR] [--headless] [--rejoin] [--metrics [HOST:]PORT]';
 
-/** Switches with a value. The last two set up an installed kiosk. */
-const VALUED = ['--site', '--data', '--metrics', '--provision', '--code-file'];
+export function addKioskOptions(command: Command): Command {
+  return command
+    .addOption(siteOption())
+    .addOption(dataOption())
+    .option('--headless', 'run without a window, on plain Node')
+    .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics)
+    .option('--rejoin', 'set the data aside and join the site as a new kiosk. To let it vote again: change readmit <kiosk_id>');
+}
 
-/** Reads the arguments and ignores unknown switches, which are for Electron or the window. */
+function parseMetrics(text: string): MetricsAddress | 'off' {
+  const address = text === 'off' ? text : readMetricsAddress(text);
+  if (address === null) throw new UsageError(`--metrics is a port, HOST:PORT or off, not "${text}"`);
+  return address;
+}
+
+/** Fills in the defaults of the options that `addKioskOptions` defines. */
+export function resolveKioskOptions({ site, data, rejoin, metrics = 'off' }: KioskOptions): Omit<KioskArguments, 'kiosk'> {
+  return { sitePath: site ?? demoSiteFile(), dataPath: data ?? null, rejoin: rejoin === true, metrics: metrics === 'off' ? null : metrics };
+}
+
+/** Reads the app's command line. It ignores unknown switches, because they may be for Chromium or for the window. */
 export function readKioskArguments(args: readonly string[]): KioskArgumentsResult {
-  let kiosk: KioskId | null = null;
-  const values = new Map<string, string>();
-  for (let index = 0; index < args.length; index += 1) {
-    const [word = '', inline] = args[index]!.split(/=(.*)/s);
-    if (VALUED.includes(word)) {
-      if (inline === undefined) index += 1;
-      const value = inline ?? args[index];
-      if (value === undefined || value === '') return { ok: false, message: `${word} needs a value; use: ${KIOSK_USAGE}`, unnamed: null };
-      values.set(word, word === '--metrics' ? value : fromCaller(value));
-    } else if (!word.startsWith('-')) {
-      const id = /^\d+$/.test(word) ? Number(word) : Number.NaN;
-      if (!(id >= 1 && id <= KIOSK_ID_MAX) || kiosk !== null)
-        return {
-          ok: false,
-          message: `a kiosk id is a whole number from 1 to ${KIOSK_ID_MAX}, not "${word}"; use: ${KIOSK_USAGE}`,
-          unnamed: null,
-        };
-      kiosk = id;
-    }
+  const command = addKioskOptions(createProgram(ownCommand('kiosk')))
+    .argument('[kiosk_id]', '', parseKioskId)
+    // The setup of an installed kiosk reads these two. They are declared so that their values are not taken for a kiosk id.
+    .option('--provision <file>', '', parsePath)
+    .option('--code-file <file>', '', parsePath);
+  const isOwn = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
+  const usage = `use: ${command.name()} ${USAGE}`;
+  try {
+    command.parse(args.filter(isOwn), { from: 'user' });
+  } catch (error) {
+    return { ok: false, message: `${describeUsageError(error)}; ${usage}`, unnamed: null };
   }
-  const served = values.get('--metrics');
-  const metrics = served === undefined || served === METRICS_OFF ? null : readMetricsAddress(served);
-  if (served !== undefined && served !== METRICS_OFF && metrics === null)
-    return { ok: false, message: `--metrics is a port, HOST:PORT or ${METRICS_OFF}, not "${served}"; use: ${KIOSK_USAGE}`, unnamed: null };
-  const others = { dataPath: values.get('--data') ?? null, rejoin: args.includes('--rejoin'), metrics };
-  if (kiosk === null) return { ok: false, message: `give the kiosk's number; use: ${KIOSK_USAGE}`, unnamed: others };
-  return { ok: true, value: { kiosk, sitePath: values.get('--site') ?? demoSiteFile(), ...others } };
+  const kiosk: KioskId | undefined = command.processedArgs[0];
+  const { sitePath, ...others } = resolveKioskOptions(command.opts());
+  if (kiosk === undefined) return { ok: false, message: `give the kiosk's number; ${usage}`, unnamed: others };
+  return { ok: true, value: { kiosk, sitePath, ...others } };
 }

@@ -1,210 +1,237 @@
 import path from 'node:path';
+import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
+import { KIOSK_ID_MAX, MAX_CAPACITY, MAX_PRICE_CENTS } from '../../shared/constants';
 import { plainMoney } from '../../shared/domain/money';
-import type { SiteFile } from '../../shared/domain/site';
-import { parseEvent, readSiteArguments, SITE_HELP, type SiteCommand } from '../site/arguments';
+import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
+import { AUTHORITY_DAYS, KIOSK_DAYS } from '../site/authority';
 import { checkSite } from '../site/check';
 import { addKiosk, BASE_PORT, changeTicketKeys, createSite, LOCAL_HOST } from '../site/create';
-import { fromCaller } from '../site/folders';
-import { loadSite, type Result, refused, siteFileIn } from '../site/load';
+import { loadSite, type Result, siteFileIn } from '../site/load';
 import { writeProvisioning } from '../site/provisioning';
 import { ownCommand } from '../site/remedies';
 import { fenceStolen, renewSite, revokeKiosk } from '../site/renew';
+import { CommandError, print, UsageError, unwrap } from './command';
+import { parseKioskId, parsePath, wholeNumber } from './options';
 
-const KIOSKS = 5;
-const MEMBERS = 3;
+const DEFAULT_KIOSKS = 5;
+const DEFAULT_MEMBERS = 3;
 const DEFAULT_EVENT = 'demo=100:1200';
+const MEMBERS_MAX = 9;
 const PORT_MAX = 65_535;
 
-const OK = 0;
-const REFUSED = 1;
-const USAGE_ERROR = 2;
+export function define(site: Command): void {
+  const subcommand = (name: string, description: string) =>
+    site.command(name).description(description).argument('<folder>', "the site's folder", parsePath);
 
-export interface Output {
-  /** Both write the text as it is, without adding a line end. */
-  out(text: string): void;
-  error(text: string): void;
+  subcommand('create', 'make a site: site.json, a certificate authority, a key for signing tickets, and a bundle of keys for each kiosk')
+    .option('--site <id>', "the site's name", parseSiteId)
+    .option('--kiosks <n>', `the number of kiosks (default: ${DEFAULT_KIOSKS})`, wholeNumber('--kiosks', 1, KIOSK_ID_MAX))
+    .option('--members <n>', `how many of them vote from the start (default: ${DEFAULT_MEMBERS})`, wholeNumber('--members', 1, MEMBERS_MAX))
+    .option('--host <host>', 'the address of all kiosks', parseHost, LOCAL_HOST)
+    .option('--base-port <port>', 'the port of kiosk 1; the others count up', wholeNumber('--base-port', 1, PORT_MAX), BASE_PORT)
+    .option('--currency <code>', 'for example USD', parseCurrency)
+    .option('--time-zone <name>', 'for example America/Los_Angeles', parseTimeZone)
+    .option(
+      '--event <id=capacity[:cents]>',
+      `an event, and its price; repeat it for more (default: ${DEFAULT_EVENT}, 100 tickets at 12.00, or at 1200 in a currency without cents)`,
+      addEvent,
+    )
+    .option('--from <file>', 'copy the settings of another site file; the other options override them', parsePath)
+    .action(create);
+  subcommand('add', 'add a kiosk to site.json and make its bundle')
+    .requiredOption('--kiosk <id>', "the new kiosk's number", parseKioskId)
+    .option('--host <host>', "its address (default: the other kiosks' address)", parseHost)
+    .option('--port <port>', 'its port (default: the next free one)', wholeNumber('--port', 1, PORT_MAX))
+    .action(add);
+  subcommand('renew', 'make new certificates. Copy each new bundle to its kiosk; no restart is needed')
+    .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
+    .option('--days <n>', `how long they are valid (default: ${KIOSK_DAYS})`, wholeNumber('--days', 1, AUTHORITY_DAYS))
+    .action(renew);
+  subcommand('stolen', 'shut out a stolen kiosk: revoke its certificates, make a new key for signing tickets, and list the remaining steps')
+    .argument('[kiosk_id]', "the stolen kiosk's number", parseKioskId)
+    .option('--kiosk <id>', 'another way to give that number', parseKioskId)
+    .action(stolen);
+  subcommand('revoke', 'revoke all certificates of a kiosk. Copy site.json to every kiosk')
+    .requiredOption('--kiosk <id>', "the kiosk's number", parseKioskId)
+    .action(revoke);
+  subcommand(
+    'rotate',
+    'make a new key for signing tickets. Old tickets stay valid. Copy tickets.pub to every kiosk first, then each new bundle; no restart is needed',
+  ).action(rotate);
+  subcommand('drop-old-keys', 'make tickets signed with old keys invalid. Copy tickets.pub to every kiosk').action(dropOldKeys);
+  subcommand('provision', 'make an encrypted provisioning file for each kiosk. The codes that open them are only printed here')
+    .option('--kiosk <id>', 'only for this kiosk', parseKioskId)
+    .option('--to <dir>', 'where to write the files (default: <folder>/provisioning)', parsePath)
+    .action(provision);
+  subcommand('check', 'check site.json and the bundles').action(check);
+  subcommand('list', 'list kiosks and events').action(list);
+
+  site
+    .usage('<command> <folder> [options]')
+    .description(
+      "Makes and maintains a site. Copy only site.json and the kiosk's own bundle (certificates/kiosk-N) to a kiosk. " +
+        'Keep the folder "authority" to yourself: whoever has its key can make a kiosk of this site.',
+    )
+    .helpCommand(true)
+    // Without a command, `site` shows its help and succeeds. The subcommands must be defined first, or they inherit this setting.
+    .allowExcessArguments()
+    .action(() => {
+      if (site.args.length > 0) throw new UsageError(`there is no command "${site.args[0]}"`);
+      site.help();
+    });
 }
 
-/** Runs `npm run site -- ...`. @returns the exit status: 0 ok, 1 refused, 2 wrong arguments */
-export async function runSite(args: readonly string[], output: Output): Promise<number> {
-  const command = readSiteArguments(args);
-  if (!command.ok) {
-    output.error(`${command.message}; see ${ownCommand('site')} --help\n`);
-    return USAGE_ERROR;
+/** Like `unwrap`, and also turns the system's error about a file into a message. */
+async function complete<T>(work: Promise<Result<T>>): Promise<T> {
+  try {
+    return unwrap(await work);
+  } catch (error) {
+    const { code, path: file } = error as NodeJS.ErrnoException;
+    if (code === undefined || file === undefined) throw error;
+    throw new CommandError(`${file} can't be used (${code}): choose a folder that you can write to`);
   }
-  const done = await execute(command.value).catch((error: NodeJS.ErrnoException): Done => {
-    if (error.code === undefined || error.path === undefined) throw error;
-    return refused(`${error.path} can't be used (${error.code}): choose a folder that you can write to`);
-  });
-  if (done.ok) output.out(done.value);
-  else output.error(`${done.message}\n`);
-  if (done.ok) return OK;
-  return 'usageError' in done ? USAGE_ERROR : REFUSED;
 }
 
-/** The text to print, or why it failed. */
-type Done = Result<string> | { readonly ok: false; readonly message: string; readonly usageError: true };
-
-function usageError(message: string): Done {
-  return { ok: false, message: `${message}; see ${ownCommand('site')} --help`, usageError: true };
+interface CreateOptions {
+  readonly site?: string;
+  readonly kiosks?: number;
+  readonly members?: number;
+  readonly host: string;
+  readonly basePort: number;
+  readonly currency?: string;
+  readonly timeZone?: string;
+  readonly event?: readonly EventSpec[];
+  readonly from?: string;
 }
 
-function execute(command: SiteCommand): Promise<Done> {
-  switch (command.command) {
-    case 'help':
-      return Promise.resolve({ ok: true, value: SITE_HELP });
-    case 'create':
-      return create(command);
-    case 'add':
-      return add(command);
-    case 'renew':
-      return renew(command);
-    case 'stolen':
-      return stolen(fromCaller(command.folder), command.kiosk);
-    case 'revoke':
-      return revoke(fromCaller(command.folder), command.kiosk);
-    case 'rotate':
-      return rotate(fromCaller(command.folder));
-    case 'drop-old-keys':
-      return dropOldKeys(fromCaller(command.folder));
-    case 'provision':
-      return provision(command);
-    case 'check':
-      return check(fromCaller(command.folder));
-    case 'list':
-      return list(fromCaller(command.folder));
-  }
-}
-
-async function create(command: Extract<SiteCommand, { command: 'create' }>): Promise<Done> {
-  const folder = fromCaller(command.folder);
-  const from = command.from === null ? null : await loadSite(fromCaller(command.from));
-  if (from?.ok === false) return from;
-  const like = from?.value ?? null;
-  const site = command.site ?? like?.site;
-  if (site === undefined) return usageError('give the site a name: --site ID');
-  const kiosks = command.kiosks ?? like?.kiosks.length ?? KIOSKS;
-  const members = command.members ?? Math.min(like?.members.length ?? MEMBERS, kiosks);
-  if (members > kiosks) return usageError(`--members ${members} is more than the ${kiosks} kiosks`);
-  const basePort = command.basePort ?? BASE_PORT;
+async function create(folder: string, options: CreateOptions): Promise<void> {
+  const { host, basePort, currency = null, timeZone = null } = options;
+  const from = options.from === undefined ? null : await complete(loadSite(options.from));
+  const site = options.site ?? from?.site;
+  if (site === undefined) throw new UsageError('give the site a name: --site ID');
+  const kiosks = options.kiosks ?? from?.kiosks.length ?? DEFAULT_KIOSKS;
+  const members = options.members ?? Math.min(from?.members.length ?? DEFAULT_MEMBERS, kiosks);
+  if (members > kiosks) throw new UsageError(`--members ${members} is more than the ${kiosks} kiosks`);
   if (basePort + kiosks - 1 > PORT_MAX)
-    return usageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
-  const events = command.events.length > 0 ? command.events : (like?.events ?? [parseEvent(DEFAULT_EVENT)]);
-  const { currency, timeZone } = command;
-  const host = command.host ?? LOCAL_HOST;
-  const made = await createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from: like });
-  return made.ok ? { ok: true, value: madeText(folder, made.value.site) } : made;
+    throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
+  const events = options.event ?? from?.events ?? [parseEvent(DEFAULT_EVENT)];
+  const { site: made } = await complete(createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, events, from }));
+  const eventIds = made.events.map(({ id }) => id).join(' ');
+  print(`made site ${made.site} in ${folder}: ${made.kiosks.length} kiosks, members ${made.members.join(' ')}, events ${eventIds}`);
+  print(`start its kiosks with: ${ownCommand('kiosk')} 1 --site ${siteFileIn(folder)}`);
 }
 
-function madeText(folder: string, site: SiteFile): string {
-  return `made site ${site.site} in ${folder}: ${site.kiosks.length} kiosks, members ${site.members.join(' ')}, events ${site.events.map(({ id }) => id).join(' ')}
-start its kiosks with: ${ownCommand('kiosk')} 1 --site ${siteFileIn(folder)}
-`;
+async function add(folder: string, options: { kiosk: KioskId; host?: string; port?: number }): Promise<void> {
+  const { id, host, port } = await complete(addKiosk({ folder, host: null, port: null, ...options }));
+  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  print(`kiosk ${id} added at ${address}; start it, then add it to the running site with add_kiosk ${id} ${address}`);
 }
 
-async function add(command: Extract<SiteCommand, { command: 'add' }>): Promise<Done> {
-  const added = await addKiosk({ ...command, folder: fromCaller(command.folder) });
-  if (!added.ok) return added;
-  const { id, host, port } = added.value;
-  const place = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-  return { ok: true, value: `kiosk ${id} added at ${place}; start it, then add it to the running site with add_kiosk ${id} ${place}\n` };
+async function renew(folder: string, options: { kiosk?: KioskId; days?: number }): Promise<void> {
+  const { kiosks, until } = await complete(renewSite({ folder, kiosk: null, days: null, ...options }));
+  print(
+    `made new certificates for ${kiosks.length === 1 ? 'kiosk' : 'kiosks'} ${kiosks.join(' ')}, valid until ${until.toISOString().slice(0, 10)}; copy each new bundle (certificates/kiosk-N) to its kiosk`,
+  );
 }
 
-async function renew(command: Extract<SiteCommand, { command: 'renew' }>): Promise<Done> {
-  const renewed = await renewSite({ ...command, folder: fromCaller(command.folder) });
-  if (!renewed.ok) return renewed;
-  const { kiosks, until } = renewed.value;
-  return {
-    ok: true,
-    value: `made new certificates for ${kiosks.length === 1 ? 'kiosk' : 'kiosks'} ${kiosks.join(' ')}, valid until ${until.toISOString().slice(0, 10)}; copy each new bundle (certificates/kiosk-N) to its kiosk\n`,
-  };
-}
-
-async function stolen(folder: string, kiosk: KioskId): Promise<Done> {
-  const fence = await fenceStolen(folder, kiosk);
-  if (!fence.ok) return fence;
-  const { certificates, others } = fence.value;
-  return {
-    ok: true,
-    value: `site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets
+async function stolen(folder: string, argument: KioskId | undefined, options: { kiosk?: KioskId }): Promise<void> {
+  const kiosk = argument ?? options.kiosk;
+  if (kiosk === undefined) throw new UsageError('say which kiosk was stolen');
+  const { certificates, others } = await complete(fenceStolen(folder, kiosk));
+  print(`site.json revokes every certificate that kiosk ${kiosk} ever had (${certificates}), and there is a new key for signing tickets
 now do this, in this order:
 1. at a running kiosk: change remove ${kiosk}
 2. copy site.json and tickets.pub to the kiosks ${others.join(' ')}
 3. copy certificates/kiosk-N to each kiosk N
    for installed kiosks, make provisioning files instead of steps 2 and 3: ${ownCommand('site')} provision ${folder}
-4. after the last event with tickets that are already sold: ${ownCommand('site')} drop-old-keys ${folder}
-`,
-  };
+4. after the last event with tickets that are already sold: ${ownCommand('site')} drop-old-keys ${folder}`);
 }
 
-async function revoke(folder: string, kiosk: KioskId): Promise<Done> {
-  const revoked = await revokeKiosk(folder, kiosk);
-  if (!revoked.ok) return revoked;
-  return {
-    ok: true,
-    value: `every certificate that kiosk ${kiosk} ever had (${revoked.value.certificates}) is revoked; copy site.json to every kiosk, and remove kiosk ${kiosk} with change remove ${kiosk}
-`,
-  };
+async function revoke(folder: string, { kiosk }: { kiosk: KioskId }): Promise<void> {
+  const { certificates } = await complete(revokeKiosk(folder, kiosk));
+  print(
+    `every certificate that kiosk ${kiosk} ever had (${certificates}) is revoked; copy site.json to every kiosk, and remove kiosk ${kiosk} with change remove ${kiosk}`,
+  );
 }
 
-async function rotate(folder: string): Promise<Done> {
-  const good = await changeTicketKeys(folder, false);
-  if (!good.ok) return good;
-  return {
-    ok: true,
-    value: `made a new key for signing tickets; ${good.value} keys are valid now
+async function rotate(folder: string): Promise<void> {
+  const validKeys = await complete(changeTicketKeys(folder, false));
+  print(`made a new key for signing tickets; ${validKeys} keys are valid now
 copy tickets.pub to every kiosk first, then each new bundle (certificates/kiosk-N) to its kiosk
-when no tickets signed with the old keys are needed any more: ${ownCommand('site')} drop-old-keys ${folder}
-`,
-  };
+when no tickets signed with the old keys are needed any more: ${ownCommand('site')} drop-old-keys ${folder}`);
 }
 
-async function dropOldKeys(folder: string): Promise<Done> {
-  const good = await changeTicketKeys(folder, true);
-  if (!good.ok) return good;
-  return {
-    ok: true,
-    value: `only tickets signed with the newest key are valid now; copy tickets.pub to every kiosk. The old keys are in tickets.old.pub, for checking old backups
-`,
-  };
+async function dropOldKeys(folder: string): Promise<void> {
+  await complete(changeTicketKeys(folder, true));
+  print(
+    'only tickets signed with the newest key are valid now; copy tickets.pub to every kiosk. The old keys are in tickets.old.pub, for checking old backups',
+  );
 }
 
-async function provision(command: Extract<SiteCommand, { command: 'provision' }>): Promise<Done> {
-  const folder = fromCaller(command.folder);
-  const target = command.to === null ? path.join(folder, 'provisioning') : fromCaller(command.to);
-  const made = await writeProvisioning(folder, target, command.kiosk);
-  if (!made.ok) return made;
-  const lines = made.value.map(({ kiosk, name, file, code }) => `kiosk ${kiosk}  ${name}  ${file}  code ${code}`);
-  return {
-    ok: true,
-    value: `${lines.join('\n')}
-bring each file to its kiosk, and send the code separately: whoever has both can act as that kiosk
-`,
-  };
+async function provision(folder: string, options: { kiosk?: KioskId; to?: string }): Promise<void> {
+  const files = await complete(writeProvisioning(folder, options.to ?? path.join(folder, 'provisioning'), options.kiosk ?? null));
+  for (const { kiosk, name, file, code } of files) print(`kiosk ${kiosk}  ${name}  ${file}  code ${code}`);
+  print('bring each file to its kiosk, and send the code separately: whoever has both can act as that kiosk');
 }
 
-async function check(folder: string): Promise<Done> {
-  const checked = await checkSite(folder);
-  if (!checked.ok) return checked;
-  const { problems, bundles } = checked.value;
-  if (problems.length > 0) return refused(problems.join('\n'));
-  return { ok: true, value: `site in ${folder}: no problems found (site.json and ${bundles} ${bundles === 1 ? 'bundle' : 'bundles'})\n` };
+async function check(folder: string): Promise<void> {
+  const { problems, bundles } = await complete(checkSite(folder));
+  if (problems.length > 0) throw new CommandError(problems.join('\n'));
+  print(`site in ${folder}: no problems found (site.json and ${bundles} ${bundles === 1 ? 'bundle' : 'bundles'})`);
 }
 
-async function list(folder: string): Promise<Done> {
-  const loaded = await loadSite(siteFileIn(folder));
-  return loaded.ok ? { ok: true, value: listText(loaded.value) } : loaded;
-}
-
-function listText(site: SiteFile): string {
-  const lines = [`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`];
-  for (const { id, name, host, port } of site.kiosks) {
-    lines.push(`kiosk ${id}  ${name}  ${host}:${port}${site.members.includes(id) ? '  founding member' : ''}`);
-  }
+async function list(folder: string): Promise<void> {
+  const site = await complete(loadSite(siteFileIn(folder)));
+  print(`site ${site.site} (uid ${site.uid}), ${site.place || 'no place given'}, ${site.currency}, ${site.timeZone}`);
+  for (const { id, name, host, port } of site.kiosks)
+    print(`kiosk ${id}  ${name}  ${host}:${port}${site.members.includes(id) ? '  founding member' : ''}`);
   for (const { id, name, starts, capacity, categories } of site.events) {
     const prices = categories.map((category) => `${category.id} ${plainMoney(category.price, site.currency)}`).join(', ');
-    lines.push(`event ${id}  ${name}${starts === undefined ? '' : `  ${starts}`}  ${capacity} tickets: ${prices}`);
+    print(`event ${id}  ${name}${starts === undefined ? '' : `  ${starts}`}  ${capacity} tickets: ${prices}`);
   }
-  return `${lines.join('\n')}\n`;
+}
+
+function parseHost(text: string): string {
+  if (hostSchema.safeParse(text).success) return text;
+  throw new UsageError(`--host is a host name or an IP address, not "${text}"`);
+}
+
+function parseSiteId(text: string): string {
+  if (siteIdSchema.safeParse(text).success) return text;
+  throw new UsageError(`--site is 1 to 64 of A-Z a-z 0-9 . _ - and begins with a letter or digit; "${text}" does not`);
+}
+
+function parseCurrency(text: string): string {
+  if (Intl.supportedValuesOf('currency').includes(text)) return text;
+  throw new UsageError(`--currency is a code of three capital letters, for example EUR, not "${text}"`);
+}
+
+function parseTimeZone(text: string): string {
+  if (siteSchema.shape.timeZone.safeParse(text).success) return text;
+  throw new UsageError(`--time-zone is a name such as Europe/Berlin, not "${text}"`);
+}
+
+function addEvent(text: string, previous: readonly EventSpec[] = []): readonly EventSpec[] {
+  const event = parseEvent(text);
+  if (previous.some(({ id }) => id === event.id)) throw new UsageError(`--event ${event.id} is given twice`);
+  return [...previous, event];
+}
+
+/** Reads ID=CAPACITY[:PRICE_CENTS] as an event with one category. */
+function parseEvent(text: string): EventSpec {
+  const [, id = '', capacity = '', price = '0'] = /^([^=]*)=(\d{1,9})(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const event = eventSchema.safeParse({
+    id,
+    name: id,
+    capacity: Number(capacity),
+    categories: [{ id: 'adult', name: 'Adult', price: Number(price) }],
+  });
+  if (event.success) return event.data;
+  if (capacity === '') throw new UsageError(`--event is ID=CAPACITY or ID=CAPACITY:PRICE_CENTS, for example match=100:1200, not "${text}"`);
+  const [issue] = event.error.issues;
+  const field = issue?.path[0];
+  if (field === 'capacity') throw new UsageError(`--event ${text}: the capacity is a whole number from 1 to ${MAX_CAPACITY}`);
+  if (field === 'categories') throw new UsageError(`--event ${text}: the price is a whole number of cents from 0 to ${MAX_PRICE_CENTS}`);
+  throw new UsageError(`--event ${text}: ${issue === undefined ? 'is not right' : describeIssue(issue)}`);
 }

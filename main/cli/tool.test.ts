@@ -1,12 +1,12 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { install, readInstallation, writeInstallation } from '../site/installation';
-import { runSite } from './site';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
 import { toolWords } from '../window/commandLine';
-import { runTool, TOOLS_HELP } from './tool';
+import { capture, cli } from './testing/run';
+import { runTool } from './tool';
 
 let root: string;
 let home: string;
@@ -15,26 +15,17 @@ beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-tools-'));
   home = path.join(root, 'home');
   made = path.join(root, 'site');
-  const quiet = { out: () => {}, error: () => {} };
-  expect(await runSite(['create', made, '--site', 'arena', '--kiosks', '1', '--members', '1'], quiet)).toBe(0);
+  expect(await cli('site', 'create', made, '--site', 'arena', '--kiosks', '1', '--members', '1')).toMatchObject({ status: 0 });
   const contents = await gatherProvisioning(made, 1);
   if (!contents.ok) throw new Error(contents.message);
   await install(contents.value, { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false }, home);
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
-afterEach(() => vi.restoreAllMocks());
 
 /** Runs a tool. @returns everything it printed, on both streams */
 async function run(...words: string[]): Promise<{ status: number; text: string }> {
-  let text = '';
-  for (const stream of [process.stdout, process.stderr])
-    vi.spyOn(stream, 'write').mockImplementation((more) => {
-      text += String(more);
-      return true;
-    });
-  const status = await runTool(words, home);
-  vi.restoreAllMocks();
-  return { status, text };
+  const { status, out, error } = await capture(() => runTool(words, home));
+  return { status, text: out + error };
 }
 
 describe("the operator's programs of an installed kiosk", () => {
@@ -44,9 +35,16 @@ describe("the operator's programs of an installed kiosk", () => {
   });
 
   it('are listed, and each has a help text', async () => {
-    expect(await run('--help')).toEqual({ status: 0, text: TOOLS_HELP });
-    expect(await run()).toEqual({ status: 2, text: TOOLS_HELP });
-    expect(await run('conjure')).toMatchObject({ status: 2, text: expect.stringContaining('client, doctor, backup') });
+    const { status, text } = await run('--help');
+    expect(status).toBe(0);
+    expect(
+      text
+        .match(/^ {2}[a-z]+/gm)
+        ?.join('')
+        .trim(),
+    ).toBe('client  doctor  backup  restore  audit  verify  site  provision  help');
+    expect(await run()).toEqual({ status: 2, text });
+    expect(await run('kiosk', '1')).toEqual({ status: 2, text: "unknown command 'kiosk'; see quorum-kiosk-tool --help\n" });
     for (const name of ['client', 'doctor', 'backup', 'restore', 'audit', 'verify', 'site'])
       expect(await run(name, '--help'), name).toMatchObject({ status: 0, text: expect.stringContaining(`npm run ${name} --`) });
   });
@@ -62,8 +60,7 @@ describe("the operator's programs of an installed kiosk", () => {
   });
 
   it('install renewed certificates from a new provisioning file, and change nothing else', async () => {
-    const quiet = { out: () => {}, error: () => {} };
-    expect(await runSite(['renew', made], quiet)).toBe(0);
+    expect(await cli('site', 'renew', made)).toMatchObject({ status: 0 });
     const written = await writeProvisioning(made, path.join(root, 'stick'), 1);
     if (!written.ok) throw new Error(written.message);
     const { file, code } = written.value[0]!;
@@ -88,6 +85,6 @@ describe("the operator's programs of an installed kiosk", () => {
       text: expect.stringContaining('does not open'),
     });
     for (const words of [[], ['--code-file', codeFile], [file]]) expect((await run('provision', ...words)).status).toBe(2);
-    expect(await run('provision', '--help')).toMatchObject({ status: 0, text: expect.stringContaining('--code-file FILE') });
+    expect(await run('provision', '--help')).toMatchObject({ status: 0, text: expect.stringContaining('--code-file <file>') });
   });
 });

@@ -9,10 +9,11 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import { HELP_TEXT } from '../../shared/commands/commandLine';
 import type { ShowResponse } from '../../shared/commands/show';
+import { bundle } from '../kiosk/testing/bundle';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
-import { answersIn, bundleClient, ProgramClient, type ProgramRun } from './testing/program';
+import { answersIn, ProgramClient, type ProgramRun } from './testing/program';
 import { FakeService, obliging, shown, sold } from './testing/service';
 
 let root: string;
@@ -24,7 +25,8 @@ const closers: (() => Promise<unknown>)[] = [];
 
 beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-client-'));
-  program = await bundleClient(root);
+  await bundle(path.join(root, 'bundle'));
+  program = path.join(root, 'bundle', 'cli.js');
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 beforeEach(async () => {
@@ -194,13 +196,15 @@ describe('a single command', () => {
 
 describe('wrong arguments', () => {
   it.each([
-    [[], /^npm run client -- <kiosk_id>/],
+    [[], /^missing required argument 'kiosk_id'; see npm run client -- --help\n$/],
     [['0'], /a kiosk id is a whole number from 1 to 255, not "0"/],
     [['one', 'status'], /a kiosk id is a whole number from 1 to 255, not "one"/],
-    [['--json'], /name the kiosk/],
-    [['--site'], /--site needs a value/],
-    [['--data=', '1'], /--data needs a value/],
-    [['--slow', '1'], /there is no option "--slow" here; options: --site FILE --data DIR --json/],
+    [['--json'], /missing required argument 'kiosk_id'/],
+    [['--site'], /option '--site <file>' argument missing/],
+    [['--data=', '1'], /the name of a file or folder is empty/],
+    [['1', '--data', '--json'], /the name of a file or folder is missing before --json/],
+    [['--slow', '1'], /unknown option '--slow'/],
+    [['1', '--slow', 'status'], /unknown option '--slow'/],
     [['1', ' '], /the command is empty/],
   ])('%j: status 2, and nothing on standard output', async (args, words) => {
     const { status, stdout, stderr } = await start(args).end();

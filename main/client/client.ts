@@ -17,18 +17,18 @@ const CLIENT_ID_BYTES = 6;
 const WATCH_MS = 500;
 
 /** The kiosk's data folder, or why it is unknown. */
-export type Place = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
+export type DataFolder = { readonly ok: true; readonly data: string } | { readonly ok: false; readonly message: string };
 
 type Opened = { readonly ok: true; readonly connection: Connection } | { readonly ok: false; readonly message: string };
 
 export interface ClientOptions {
   readonly json: boolean;
-  readonly place: Place;
+  readonly dataFolder: DataFolder;
   /** The command that starts the kiosk. */
   readonly startCommand: string;
   readonly output: Output;
   /** Prints progress as text, line by line. */
-  readonly note: (text: string) => void;
+  readonly printProgress: (text: string) => void;
 }
 
 /** Sends typed commands to a running kiosk and prints the answers as they come. */
@@ -124,12 +124,12 @@ export class Client {
   }
 
   private async open(): Promise<Opened> {
-    const { place, startCommand } = this.options;
-    if (!place.ok) return place;
+    const { dataFolder, startCommand } = this.options;
+    if (!dataFolder.ok) return dataFolder;
     try {
-      return { ok: true, connection: await Connection.open(await findEndpoint(place.data)) };
+      return { ok: true, connection: await Connection.open(await findEndpoint(dataFolder.data)) };
     } catch (error) {
-      return { ok: false, message: whyNot((error as NodeJS.ErrnoException).code, place.data, startCommand) };
+      return { ok: false, message: whyNot((error as NodeJS.ErrnoException).code, dataFolder.data, startCommand) };
     }
   }
 
@@ -151,7 +151,7 @@ export class Client {
 
   private progress(line: number, { ok, ...rest }: ProgressResponse): void {
     if (this.options.json) void this.options.output.print(JSON.stringify({ ok, line, ...rest }));
-    else this.options.note(progressText({ ok, ...rest }));
+    else this.options.printProgress(progressText({ ok, ...rest }));
   }
 
   private async answer(line: number, response: Response, currency = NO_CURRENCY): Promise<void> {

@@ -40,10 +40,10 @@ describe('status --watch', () => {
       });
     const client = new Client({
       json: true,
-      place: { ok: true, data },
+      dataFolder: { ok: true, data },
       startCommand: 'start it',
       output: new Output(stream),
-      note: () => undefined,
+      printProgress: () => undefined,
     });
     void client.run(1, 'status --watch');
     await until(1);

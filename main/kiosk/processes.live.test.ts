@@ -314,17 +314,17 @@ describe('a power cut', () => {
     work=$1; programs=$2; node=$3; site=$4
     truncate -s 64M $work/disk; mkfs.ext4 -q -E nodiscard $work/disk; mkdir -p $work/live $work/after
     mount -o loop $work/disk $work/live
-    $node $programs/kiosk.js 1 --site $site --data $work/live/k1 > $work/ready 2>&1 & kiosk=$!
+    $node $programs/cli.js kiosk 1 --site $site --data $work/live/k1 > $work/ready 2>&1 & kiosk=$!
     for i in $(seq 200); do grep -q ready $work/ready && break; sleep 0.05; done
-    for i in $(seq 300); do echo buy 1 --id cut-$i --timeout 20000; done | $node $programs/client.js 1 --site $site --data $work/live/k1 --json > $work/acks & client=$!
+    for i in $(seq 300); do echo buy 1 --id cut-$i --timeout 20000; done | $node $programs/cli.js client 1 --site $site --data $work/live/k1 --json > $work/acks & client=$!
     for i in $(seq 400); do [ $(wc -l < $work/acks) -ge 60 ] && break; sleep 0.02; done
     wc -l < $work/acks > $work/count
     cp $work/disk $work/copy
     wait $client; kill -9 $kiosk; wait $kiosk 2>/dev/null || true
     umount $work/live; mount -o loop $work/copy $work/after
-    $node $programs/kiosk.js 1 --site $site --data $work/after/k1 > $work/ready2 2>&1 & kiosk=$!
+    $node $programs/cli.js kiosk 1 --site $site --data $work/after/k1 > $work/ready2 2>&1 & kiosk=$!
     for i in $(seq 200); do grep -q ready $work/ready2 && break; sleep 0.05; done
-    for i in $(seq 100); do $node $programs/client.js 1 --site $site --data $work/after/k1 --json show > $work/show && grep -q '"confirmed":true' $work/show && break; sleep 0.1; done
+    for i in $(seq 100); do $node $programs/cli.js client 1 --site $site --data $work/after/k1 --json show > $work/show && grep -q '"confirmed":true' $work/show && break; sleep 0.1; done
     kill -9 $kiosk; wait $kiosk 2>/dev/null || true
     umount $work/after
     cat $work/ready2 >&2

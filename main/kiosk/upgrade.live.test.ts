@@ -10,8 +10,9 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { ShowResponse } from '../../shared/commands/show';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { APP_VERSION } from '../../shared/version';
+import { unwrap } from '../cli/command';
 import { audit } from '../operator/audit';
-import { openSource, type Source } from '../operator/source';
+import { openSource } from '../operator/source';
 import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
@@ -36,7 +37,7 @@ afterEach(() => site.remove());
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function nextRelease(folder: string): Promise<string> {
-  await bundle('kiosk', folder, [
+  await bundle(folder, [
     ['shared/version.ts', `'${APP_VERSION}'`, `'${NEXT.app}'`],
     ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT.commands};`],
     ['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 100'],
@@ -172,7 +173,7 @@ describe('the kept release', () => {
     expect(sold(after)).toBeLessThanOrEqual(before + clerk.sold + 1);
 
     // Each entry gives the result that the log has, whichever program led.
-    const history = (await openSource(site.data(1))) as Source;
+    const history = unwrap(await openSource(site.data(1)));
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The old program says what to do, and disturbs nobody.

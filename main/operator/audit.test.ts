@@ -5,10 +5,12 @@ import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { canonicalJson } from '../../shared/hash';
+import { unwrap } from '../cli/command';
+import { cli } from '../cli/testing/run';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
-import { audit, reportText, runAudit } from './audit';
+import { audit, formatReport } from './audit';
 import { writeExport } from './exportFile';
 import { openSource, type Source } from './source';
 import { folderOf, sold, UID } from './testing/sold';
@@ -27,9 +29,7 @@ beforeEach(async () => {
 afterEach(() => rm(root, { recursive: true, force: true }));
 
 async function source(given: string): Promise<Source> {
-  const opened = await openSource(given);
-  if (typeof opened === 'string') throw new Error(opened);
-  return opened;
+  return unwrap(await openSource(given));
 }
 
 /** The history with one changed entry. `rehash` also computes all later hashes again, as somebody with the program could. */
@@ -86,7 +86,7 @@ describe('the audit of a data folder', () => {
     const [event] = result.totals.events;
     expect(event!.sold).toBe(2 * sales - result.totals.returned);
     expect(event!.sold + event!.remaining).toBe(500);
-    expect(reportText(result)).toMatch(/verified: slots 1 to 60, generation 1, hash [0-9a-f]{64}\n.*THE HISTORY IS VERIFIED/s);
+    expect(formatReport(result)).toMatch(/verified: slots 1 to 60, generation 1, hash [0-9a-f]{64}\n.*THE HISTORY IS VERIFIED/s);
   });
 
   it.each([2, 3, 33, LAST])('finds a changed result in slot %i', async (slot) => {
@@ -96,7 +96,7 @@ describe('the audit of a data folder', () => {
     const result = await auditFolder(forge(cheaper, target, false));
     expect(result.finding).toMatchObject({ slot: target, what: expect.stringMatching(/^the chain of hashes breaks here/) });
     expect(result.totals.slots).toBe(target - 1);
-    const text = reportText(result);
+    const text = formatReport(result);
     expect(text).toMatch(new RegExp(`FIRST CHANGED ENTRY: slot ${target}: `));
     expect(text).toContain('THE HISTORY IS NOT VERIFIED');
   });
@@ -126,7 +126,7 @@ describe('the audit of a data folder', () => {
     ] as const) {
       const what = expect.stringMatching(new RegExp(`^it differs here from .*${other}, which has: 33 .*One of the two was rewritten`));
       expect(result).toMatchObject({ finding: { slot: 33, what }, totals: { slots: LAST } });
-      expect(reportText(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
+      expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
     const file = await exported('season.export');
     const [folder, signed] = await audit([await source(path.join(root, 'a')), await source(file)], SITE);
@@ -152,8 +152,8 @@ describe('the audit of a data folder', () => {
     await folderOf(path.join(root, 'whole'), entries);
     await folderOf(path.join(root, 'cut'), entries.slice(0, LAST - 5));
     const [whole, cut] = await audit([await source(path.join(root, 'whole')), await source(path.join(root, 'cut'))], null);
-    expect(reportText(whole!)).not.toContain('more slots');
-    expect(reportText(cut!)).toMatch(/whole has 5 more slots/);
+    expect(formatReport(whole!)).not.toContain('more slots');
+    expect(formatReport(cut!)).toMatch(/whole has 5 more slots/);
   });
 
   it('finds missing, repeated and invalid entries', async () => {
@@ -228,8 +228,8 @@ describe('a backup file', () => {
       const letter = text[at] === '1' ? '2' : '1';
       await writeFile(other, gzipSync(text.slice(0, at) + letter + text.slice(at + 1)));
       const opened = await openSource(other);
-      if (typeof opened === 'string') continue;
-      const [result] = await audit([opened], SITE);
+      if (!opened.ok) continue;
+      const [result] = await audit([opened.value], SITE);
       expect(result!.finding !== null || result!.problems.length > 0, `byte ${at} (${text.slice(at - 10, at + 10)})`).toBe(true);
     }
   });
@@ -245,7 +245,7 @@ describe('a backup file', () => {
     ]);
     const [old] = await audit([await source(file)], { ...SITE, publicKeys: [foreign.publicKey], droppedKeys: [KEYS.publicKey] });
     expect(old).toMatchObject({ problems: [], signature: 'checked_old' });
-    expect(reportText(old!)).toContain('with a key that was dropped since');
+    expect(formatReport(old!)).toContain('with a key that was dropped since');
     expect(await problems(file, { ...SITE, uid: 'uid11111' })).toEqual([
       expect.stringContaining('it belongs to another site (uid uid00000)'),
     ]);
@@ -258,11 +258,11 @@ describe('a backup file', () => {
     for (const length of [0, 1, 20, bytes.length >> 1, bytes.length - 1]) {
       await writeFile(cut, bytes.subarray(0, length));
       const opened = await openSource(cut);
-      if (typeof opened === 'string') expect(opened).toMatch(/is not a backup of a site/);
-      else expect((await audit([opened], SITE))[0]!.problems[0]).toMatch(/cut short/);
+      if (!opened.ok) expect(opened.message).toMatch(/is not a backup of a site/);
+      else expect((await audit([opened.value], SITE))[0]!.problems[0]).toMatch(/cut short/);
     }
     await writeFile(cut, gzipSync('hello\n'));
-    expect(await openSource(cut)).toMatch(/is not a backup of a site/);
+    expect(await openSource(cut)).toMatchObject({ message: expect.stringContaining('is not a backup of a site') });
   });
 });
 
@@ -311,12 +311,7 @@ describe('the last line of a backup', () => {
 });
 
 describe('npm run audit', () => {
-  async function run(...args: string[]) {
-    let out = '';
-    let error = '';
-    const status = await runAudit(args, { out: (text) => (out += text), error: (text) => (error += text) });
-    return { status, out, error };
-  }
+  const run = (...args: string[]) => cli('audit', ...args);
 
   it('prints text or JSON, and returns an exit status', async () => {
     const folder = path.join(root, 'data');

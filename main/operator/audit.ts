@@ -1,39 +1,12 @@
 import type { KeyObject } from 'node:crypto';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
 import { plainMoney } from '../../shared/domain/money';
 import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
-import { fromCaller } from '../site/folders';
-import { loadSite } from '../site/load';
-import type { Output } from '../cli/site';
-import { ownCommand } from '../site/remedies';
 import { loadDroppedPublicKeys, loadTicketPublicKeys } from '../site/ticketKeys';
 import { isSignedBy } from './exportFile';
 import { entryText, type Finding, Proof, type Totals } from './proof';
-import { readCodeFile } from './sealedFile';
-import { openSource, type Source, type SourceEnd } from './source';
-
-const AUDIT_HELP = `${ownCommand('audit')} <data folder or backup> [another ...] [--site FILE] [--code-file FILE] [--json]
-
-  Checks the history of a site entry by entry: each has to follow from the one before by the chain of
-  hashes, and applying the log from the start has to give the same results. Then it adds up all sales,
-  including those that this kiosk made offline and has not reported yet.
-  It shows the first entry that was changed. It changes nothing, and the kiosk may be running.
-
-  Give several to compare them. If somebody rewrote one kiosk's history with new hashes, another kiosk's
-  folder or an earlier signed backup shows it.
-
-  --site FILE        the site's site.json, with tickets.pub next to it. It is needed to check to which site
-                     a history belongs, and who signed a backup
-  --code-file FILE   the code that a backup was encrypted with
-
-  Exit status: 0 verified, 1 not verified, 2 wrong arguments.
-`;
-
-const PROVED = 0;
-const NOT_PROVED = 1;
-const USAGE_ERROR = 2;
+import type { Source, SourceEnd } from './source';
 
 /** The result for one history. */
 export interface Audited {
@@ -52,6 +25,10 @@ export interface Audited {
   readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
 }
 
+export function isVerified({ finding, problems }: Pick<Audited, 'finding' | 'problems'>): boolean {
+  return finding === null && problems.length === 0;
+}
+
 /** The site that the histories should belong to. */
 export interface AuditedSite {
   readonly uid: string;
@@ -61,63 +38,10 @@ export interface AuditedSite {
 }
 
 /** Reads the site's public keys. */
-export async function auditedSite(siteFile: string, uid: string): Promise<AuditedSite> {
+export async function loadAuditedSite(siteFile: string, uid: string): Promise<AuditedSite> {
   const folder = path.dirname(siteFile);
   const keys = await loadTicketPublicKeys(folder);
   return { uid, publicKeys: keys.ok ? keys.value : null, droppedKeys: await loadDroppedPublicKeys(folder) };
-}
-
-/** Runs `npm run audit -- ...`. @returns the exit status */
-export async function runAudit(args: readonly string[], output: Output): Promise<number> {
-  let read: { values: { site?: string; 'code-file'?: string; json?: boolean; help?: boolean }; positionals: string[] };
-  try {
-    const options = {
-      site: { type: 'string' },
-      'code-file': { type: 'string' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    } as const;
-    read = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    output.error(`${(error as Error).message.split(/[.\n]/)[0]}; see ${ownCommand('audit')} --help\n`);
-    return USAGE_ERROR;
-  }
-  const { values, positionals } = read;
-  if (values.help) {
-    output.out(AUDIT_HELP);
-    return PROVED;
-  }
-  if (positionals.length === 0) {
-    output.error(`give a data folder or a backup; see ${ownCommand('audit')} --help\n`);
-    return USAGE_ERROR;
-  }
-  const site = values.site === undefined ? null : await readSite(fromCaller(values.site));
-  if (typeof site === 'string') {
-    output.error(`${site}\n`);
-    return USAGE_ERROR;
-  }
-  const code = values['code-file'] === undefined ? null : await readCodeFile(fromCaller(values['code-file']), false);
-  if (code?.ok === false) {
-    output.error(`${code.message}\n`);
-    return USAGE_ERROR;
-  }
-  const sources: Source[] = [];
-  for (const given of positionals) {
-    const source = await openSource(fromCaller(given), code?.value ?? null);
-    if (typeof source === 'string') {
-      output.error(`${source}\n`);
-      return USAGE_ERROR;
-    }
-    sources.push(source);
-  }
-  const results = await audit(sources, site);
-  for (const result of results) output.out(values.json ? `${JSON.stringify(result)}\n` : reportText(result));
-  return results.every(({ finding, problems }) => finding === null && problems.length === 0) ? PROVED : NOT_PROVED;
-}
-
-async function readSite(file: string): Promise<AuditedSite | string> {
-  const loaded = await loadSite(file);
-  return loaded.ok ? auditedSite(file, loaded.value.uid) : loaded.message;
 }
 
 /** Reads the histories in parallel, slot by slot. */
@@ -261,10 +185,9 @@ const SIGNED: Readonly<Record<Audited['signature'], string>> = {
   none: '',
 };
 
-/** The result as text. */
-export function reportText({ source, totals, offline, notes, finding, problems, behind, signature }: Audited): string {
+/** Formats the result as lines of text, without a line end after the last. */
+export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature }: Audited): string {
   const lines = [source];
-  const proved = finding === null && problems.length === 0;
   lines.push(
     totals.slots === 0
       ? '  nothing is verified'
@@ -284,6 +207,6 @@ export function reportText({ source, totals, offline, notes, finding, problems, 
   );
   lines.push(`  ${totals.sales} sales: ${taken} taken, ${back} refunded for ${totals.returned} tickets, ${left} in all`);
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
-  lines.push(proved ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
-  return `${lines.join('\n')}\n`;
+  lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
+  return lines.join('\n');
 }

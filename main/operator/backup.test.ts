@@ -5,15 +5,12 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import { expectMode } from '../../shared/testing/platform';
+import { cli } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
 import { siteFileIn } from '../site/load';
-import { runSite } from '../cli/site';
 import { Store } from '../storage';
 import { Tickets } from '../tickets';
-import { runAudit } from './audit';
-import { runBackup } from './backup';
 import { checkLedger } from './doctor/checks';
-import { runRestore } from './restore';
 import { folderOf, sold, soldOffline, UID } from './testing/sold';
 
 const LAST = 60;
@@ -23,21 +20,14 @@ let site: string;
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-backup-'));
   const folder = path.join(root, 'site');
-  await said(runSite, 'create', folder, '--site', 'one', '--kiosks', '1');
+  await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1');
   site = siteFileIn(folder);
   await writeFile(site, JSON.stringify({ ...JSON.parse(await readFile(site, 'utf8')), uid: UID }));
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-async function said(program: typeof runBackup, ...args: readonly string[]) {
-  let out = '';
-  let error = '';
-  const status = await program(args, { out: (text) => (out += text), error: (text) => (error += text) });
-  return { status, out, error };
-}
-
 function backup(data: string, file: string) {
-  return said(runBackup, '1', file, '--site', site, '--data', data);
+  return cli('backup', '1', file, '--site', site, '--data', data);
 }
 
 describe('a backup', () => {
@@ -52,7 +42,7 @@ describe('a backup', () => {
       error: expect.stringMatching(/^it is not encrypted/),
     });
     expectMode(await stat(file), 0o600);
-    expect(await said(runAudit, file, '--site', site)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
+    expect(await cli('audit', file, '--site', site)).toMatchObject({ status: 0, out: expect.stringContaining('signed by the site') });
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
@@ -60,7 +50,7 @@ describe('a backup', () => {
     const data = path.join(root, 'data');
     await folderOf(data, entries);
     const file = path.join(root, 'season.backup');
-    expect(await said(runRestore, data, '1', '--site', site, '--data', data, '--nothing-since')).toMatchObject({
+    expect(await cli('restore', data, '1', '--site', site, '--data', data, '--nothing-since')).toMatchObject({
       status: 1,
       error: expect.stringContaining('already has data'),
     });
@@ -85,7 +75,7 @@ describe('a backup', () => {
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: later } : entry)),
     );
     const restored = path.join(root, 'restored');
-    expect(await said(runRestore, data, '1', '--site', site, '--data', restored, '--nothing-since')).toMatchObject({ status: 0 });
+    expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--nothing-since')).toMatchObject({ status: 0 });
     const store = await Store.open({ folder: restored, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
     const { snapshot, promised, records } = store.takeState();
     await store.close();
@@ -101,17 +91,17 @@ describe('a backup', () => {
     const data = path.join(root, 'data');
     await folderOf(data, entries);
     const restored = path.join(root, 'restored');
-    const asked = await said(runRestore, data, '1', '--site', site, '--data', restored);
+    const asked = await cli('restore', data, '1', '--site', site, '--data', restored);
     expect(asked).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
     const events = [...asked.error.matchAll(/--sold-up-to (\S+?)=/g)].map(([, event]) => event!);
     expect(events.length).toBeGreaterThan(0);
-    expect(await said(runRestore, data, '1', '--site', site, '--data', restored, '--sold-up-to', 'nothing=1')).toMatchObject({
+    expect(await cli('restore', data, '1', '--site', site, '--data', restored, '--sold-up-to', 'nothing=1')).toMatchObject({
       status: 1,
       error: expect.stringContaining('there is no event "nothing"'),
     });
     expect((await readdir(root)).sort()).toEqual(['data', 'site']);
     const all = events.flatMap((event) => ['--sold-up-to', `${event}=1`]);
-    expect(await said(runRestore, data, '1', '--site', site, '--data', restored, ...all)).toMatchObject({ status: 0 });
+    expect(await cli('restore', data, '1', '--site', site, '--data', restored, ...all)).toMatchObject({ status: 0 });
   });
 
   it.each([
@@ -130,7 +120,7 @@ describe('a backup', () => {
       error: expect.stringMatching(words),
     });
     // It can't be restored either.
-    const restored = await said(runRestore, data, '1', '--site', site, '--data', path.join(root, 'restored'), '--nothing-since');
+    const restored = await cli('restore', data, '1', '--site', site, '--data', path.join(root, 'restored'), '--nothing-since');
     expect(restored).toMatchObject({
       status: 1,
       error: expect.stringContaining('nothing was restored, because the backup is not verified'),
@@ -141,9 +131,8 @@ describe('a backup', () => {
 
 describe('offline sales', () => {
   const at = (name: string) => path.join(root, name);
-  const totals = async (source: string) => JSON.parse((await said(runAudit, source, '--site', site, '--json')).out);
-  const restore = (source: string, ...more: string[]) =>
-    said(runRestore, at(source), '1', '--site', site, '--data', at('restored'), ...more);
+  const totals = async (source: string) => JSON.parse((await cli('audit', source, '--site', site, '--json')).out);
+  const restore = (source: string, ...more: string[]) => cli('restore', at(source), '1', '--site', site, '--data', at('restored'), ...more);
   const open = (name: string, rejoin = false) =>
     Store.open({ folder: at(name), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin });
   const ALL = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };

@@ -4,13 +4,14 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { byDate } from '../../shared/domain/eventTimes';
+import { unwrap } from '../cli/command';
 import { keptData, RELEASES } from '../kiosk/testing/keptRelease';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
 import { readArchive, SnapshotFolder } from '../storage';
 import { Tickets } from '../tickets';
 import { audit } from './audit';
-import { openSource, type Source } from './source';
+import { openSource } from './source';
 
 /** Formats of earlier releases. If one of these tests fails, sites can't be updated: change the code, not the test. */
 
@@ -29,7 +30,12 @@ describe.each(RELEASES)('release %s', (version) => {
     const { state, log } = kept.said.show;
     const sources = await Promise.all(KIOSKS.map((kiosk) => openSource(path.join(folder, kiosk))));
     const sound = { finding: null, problems: [], totals: { slots: log.length, hash: state.hash } };
-    expect(await audit(sources as Source[], null)).toMatchObject(KIOSKS.map(() => sound));
+    expect(
+      await audit(
+        sources.map((source) => unwrap(source)),
+        null,
+      ),
+    ).toMatchObject(KIOSKS.map(() => sound));
   });
 
   it.each(KIOSKS)('has a snapshot of %s, from which the rest of the log leads to the same state', async (kiosk) => {

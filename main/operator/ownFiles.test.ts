@@ -3,23 +3,21 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/pr
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { cli } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
-import { runSite } from '../cli/site';
 import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
-import { runBackup } from './backup';
-import { runRestore } from './restore';
 import { folderOf, sold, UID } from './testing/sold';
 
 /** What the operator's programs do to the folders that they are pointed at. */
 
 let root: string;
 const at = (name: string) => path.join(root, name);
-const run = (program: typeof runSite, ...args: string[]) => program(args, { out() {}, error() {} });
-const create = (folder: string) => run(runSite, 'create', at(folder), '--site', 'one', '--kiosks', '2');
+const run = async (...args: string[]) => (await cli(...args)).status;
+const create = (folder: string) => run('site', 'create', at(folder), '--site', 'one', '--kiosks', '2');
 const place = (data: string) => ['--site', at('site/site.json'), '--data', at(data)];
-const backup = (file: string) => run(runBackup, '1', at(file), ...place('data'));
-const restore = (folder: string) => run(runRestore, at('data'), '1', '--nothing-since', ...place(folder));
+const backup = (file: string) => run('backup', '1', at(file), ...place('data'));
+const restore = (folder: string) => run('restore', at('data'), '1', '--nothing-since', ...place(folder));
 
 async function put(name: string, text = 'mine'): Promise<void> {
   await mkdir(path.dirname(at(name)), { recursive: true });
@@ -46,8 +44,8 @@ describe('git add .', () => {
   beforeEach(() => void git('init'));
 
   it('takes nothing of a site, its provisioning files, an installed kiosk or a copied bundle', async () => {
-    for (const to of [[], ['--to', at('stick')]]) expect(await run(runSite, 'provision', at('site'), '--kiosk', '1', ...to)).toBe(0);
-    for (const command of ['rotate', 'drop-old-keys']) expect(await run(runSite, command, at('site'))).toBe(0);
+    for (const to of [[], ['--to', at('stick')]]) expect(await run('site', 'provision', at('site'), '--kiosk', '1', ...to)).toBe(0);
+    for (const command of ['rotate', 'drop-old-keys']) expect(await run('site', command, at('site'))).toBe(0);
     const gathered = await gatherProvisioning(at('site'), 1);
     expect(gathered.ok && (await installProvisioning(gathered.value, at('installed')))).toMatchObject({ ok: true });
     await cp(at('site/certificates/kiosk-2'), at('bundle'), { recursive: true });
@@ -57,7 +55,7 @@ describe('git add .', () => {
 
   it('takes nothing of a data folder, a backup, its code or a restored folder', async () => {
     await sell();
-    expect([await backup('#1 [a].backup'), await run(runBackup, '--new-code', at('code')), await restore('restored')]).toEqual([0, 0, 0]);
+    expect([await backup('#1 [a].backup'), await run('backup', '--new-code', at('code')), await restore('restored')]).toEqual([0, 0, 0]);
     await (await Store.open({ folder: at('data'), marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID, rejoin: true })).close();
     await Promise.all([put('data/anything'), put('#1 a.backup'), put('src/code')]);
     expect(added()).toEqual(['#1 a.backup', 'src/code']);
@@ -79,7 +77,7 @@ describe('a program refuses, and changes no file', () => {
     const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
     return Object.fromEntries(await Promise.all(files.map(async (file) => [file, await readFile(file, 'latin1')])));
   }
-  const site = (command: string) => () => run(runSite, command, at('site'));
+  const site = (command: string) => () => run('site', command, at('site'));
   const fromOtherSite = (name: string) => () =>
     create('other').then(() => cp(at(`other/${name}`), at(`site/${name}`), { recursive: true }));
 

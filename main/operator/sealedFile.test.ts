@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
+import { unwrap } from '../cli/command';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { newCode } from '../site/seal';
 import { audit } from './audit';
@@ -102,14 +103,13 @@ describe('an encrypted backup', () => {
     expectMode(await stat(file), 0o600);
     const bytes = await readFile(file);
     expect(() => gunzipSync(bytes)).toThrow();
-    expect(await openSource(file)).toContain('is encrypted: add --code-file FILE');
-    expect(await openSource(file, newCode())).toContain('the code does not open');
-    const source = await openSource(file, CODE);
-    if (typeof source === 'string') throw new Error(source);
+    expect(await openSource(file)).toMatchObject({ message: expect.stringContaining('is encrypted: add --code-file FILE') });
+    expect(await openSource(file, newCode())).toMatchObject({ message: expect.stringContaining('the code does not open') });
+    const source = unwrap(await openSource(file, CODE));
     const [result] = await audit([source], null);
     expect(result).toMatchObject({ finding: null, totals: { slots: 60 } });
     await writeFile(file, bytes.subarray(0, bytes.length - 3));
-    expect(await openSource(file, CODE)).toMatch(/does not open|cut short/);
+    expect(await openSource(file, CODE)).toMatchObject({ message: expect.stringMatching(/does not open|cut short/) });
   });
 });
 

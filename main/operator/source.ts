@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { type ExportHead, type ExportTail, openExport } from './exportFile';
 import { readOfflineSales } from './offlineSales';
@@ -24,30 +25,25 @@ export type SourceEnd =
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
-/** @param code decrypts a backup @returns a message if there is neither a folder nor a backup */
-export async function openSource(given: string, code: string | null = null): Promise<Source | string> {
-  let folder: boolean;
-  try {
-    folder = (await stat(given)).isDirectory();
-  } catch (error) {
-    return `can't read ${given} (${(error as NodeJS.ErrnoException).code ?? String(error)}): give a kiosk's data folder or a backup`;
+/** Opens a data folder or a backup. @param code the code that the backup was encrypted with */
+export async function openSource(name: string, code: string | null = null): Promise<Result<Source>> {
+  const found = await stat(name).catch((error: NodeJS.ErrnoException) => error);
+  if (found instanceof Error) return refused(`can't read ${name} (${found.code ?? String(found)}): give a kiosk's data folder or a backup`);
+  if (!found.isDirectory()) {
+    const backup = await openExport(name, code);
+    if (typeof backup === 'string') return refused(backup);
+    const { head, entries } = backup;
+    return { ok: true, value: { name, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries } };
   }
-  if (!folder) {
-    const opened = await openExport(given, code);
-    if (typeof opened === 'string') return opened;
-    const { head, entries } = opened;
-    return { name: given, uid: head.uid, kiosk: head.kiosk, head, snapshot: null, entries };
-  }
-  const owner = await readOwner(given);
+  const owner = await readOwner(name);
   if (owner === null)
-    return `${given} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`;
-  let snapshot: Source['snapshot'];
+    return refused(`${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`);
   try {
-    snapshot = await new SnapshotFolder(given).newest();
+    const snapshot = await new SnapshotFolder(name).newest();
+    return { ok: true, value: { name, ...owner, head: null, snapshot, entries: folderEntries(name, owner.uid) } };
   } catch (error) {
-    return (error as Error).message;
+    return refused((error as Error).message);
   }
-  return { name: given, ...owner, head: null, snapshot, entries: folderEntries(given, owner.uid) };
 }
 
 /** The owner of a data folder; null if it is none. */

@@ -6,12 +6,11 @@ import fc from 'fast-check';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TicketCode } from '../../shared/domain/codes';
+import { cli } from '../cli/testing/run';
 import { loadSite, siteFileIn } from '../site/load';
-import { runSite } from '../cli/site';
 import { loadTicketKey } from '../site/ticketKeys';
 import { fromBase32, toBase32 } from './base32';
 import { type TicketKey, ticketCode, verifyCode } from './code';
-import { runVerify } from '../cli/verify';
 
 function newKey(uid: string): TicketKey {
   const { privateKey, publicKey } = generateKeyPairSync('ed25519');
@@ -114,16 +113,13 @@ describe('npm run verify', () => {
   let folder: string;
   beforeAll(async () => {
     folder = path.join(await mkdtemp(path.join(os.tmpdir(), 'qk-verify-')), 'site');
-    await runSite(['create', folder, '--site', 'arena', '--event', '2026-11-28-ucla=500:1200'], { out: () => {}, error: () => {} });
+    await cli('site', 'create', folder, '--site', 'arena', '--event', '2026-11-28-ucla=500:1200');
   });
   afterAll(() => rm(path.dirname(folder), { recursive: true }));
 
   async function run(...args: string[]): Promise<{ status: number; text: string }> {
-    let text = '';
-    const add = (more: string) => {
-      text += more;
-    };
-    return { status: await runVerify(args, { out: add, error: add }), text };
+    const { status, out, error } = await cli('verify', ...args);
+    return { status, text: out + error };
   }
 
   async function encodeTicket(kiosk: number): Promise<string> {
@@ -150,12 +146,11 @@ describe('npm run verify', () => {
 
   it('accepts codes of the previous key until that is dropped', async () => {
     const before = await encodeTicket(1);
-    const quiet = { out: () => {}, error: () => {} };
-    expect(await runSite(['rotate', folder], quiet)).toBe(0);
+    expect(await cli('site', 'rotate', folder)).toMatchObject({ status: 0 });
     const after = await encodeTicket(1);
     expect(after).not.toBe(before);
     for (const code of [before, after]) expect(await run(code, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
-    expect(await runSite(['drop-old-keys', folder], quiet)).toBe(0);
+    expect(await cli('site', 'drop-old-keys', folder)).toMatchObject({ status: 0 });
     expect(await run(before, '--site', siteFileIn(folder))).toMatchObject({ status: 1, text: expect.stringContaining('forged') });
     expect(await run(after, '--site', siteFileIn(folder))).toMatchObject({ status: 0 });
   });
@@ -168,7 +163,7 @@ describe('npm run verify', () => {
   });
 
   it('explains what is missing: a code, a site or its key', async () => {
-    expect(await run()).toMatchObject({ status: 2, text: expect.stringContaining('give one code') });
+    expect(await run()).toMatchObject({ status: 2, text: expect.stringContaining("missing required argument 'code'") });
     expect(await run('a', 'b')).toMatchObject({ status: 2 });
     expect(await run('a', '--sight', 'x')).toMatchObject({ status: 2 });
     expect(await run('QK2', '--site', path.join(folder, 'none.json'))).toMatchObject({

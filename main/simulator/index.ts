@@ -1,58 +1,32 @@
-import { parseArgs } from 'node:util';
+import { createProgram, runProgram, UsageError } from '../cli/command';
+import { wholeNumber } from '../cli/options';
 import { randomRun } from './run';
 import { shrink } from './shrink';
 
-const HELP = `npm run simulate -- [--seed N] [--kiosks 5] [--runs 100] [--minutes M] [--reserves] [--trace]
-
-Runs the real engine of several kiosks in a simulated world with faults: lost, late, duplicated and reordered messages, links
-cut in one or both directions, crashes that lose unsynced writes, pauses, membership changes. Checks every rule after every step.
-
-  --seed N      replay one run, with its trace
-  --runs N      number of runs, with random seeds or from --seed on
-  --minutes M   run random seeds for M minutes
-  --reserves    the kiosks keep reserves, and sell from them while they are cut off
-  --trace       print the trace of every run
-  --shrink      with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print
-                the rest
-`;
 const RUNS = 100;
 /** Lines of the trace that are printed before a failure. */
 const TAIL = 60;
 
-function whole(text: string | undefined, fallback: number, name: string): number {
-  if (text === undefined) return fallback;
-  if (!/^\d{1,15}$/.test(text)) throw new Error(`--${name} must be a whole number, not "${text}"`);
-  return Number(text);
+interface Options {
+  readonly seed?: number;
+  readonly kiosks?: number;
+  readonly runs?: number;
+  readonly minutes?: number;
+  readonly reserves?: true;
+  readonly trace?: true;
+  readonly shrink?: true;
 }
 
-function main(): number {
-  const { values } = parseArgs({
-    options: {
-      seed: { type: 'string' },
-      kiosks: { type: 'string' },
-      runs: { type: 'string' },
-      minutes: { type: 'string' },
-      trace: { type: 'boolean', default: false },
-      reserves: { type: 'boolean', default: false },
-      shrink: { type: 'boolean', default: false },
-      help: { type: 'boolean', default: false },
-    },
-  });
-  if (values.help) {
-    process.stdout.write(HELP);
-    return 0;
-  }
-  const { reserves } = values;
-  const single = values.seed !== undefined && values.runs === undefined && values.minutes === undefined;
-  const first = whole(values.seed, Math.floor(Math.random() * 2 ** 40), 'seed');
-  const kiosks = whole(values.kiosks, 0, 'kiosks');
-  if (values.kiosks !== undefined && (kiosks < 1 || kiosks > 9)) throw new Error(`--kiosks must be between 1 and 9, not ${kiosks}`);
-  const runs = single ? 1 : whole(values.runs, values.minutes === undefined ? RUNS : Number.MAX_SAFE_INTEGER, 'runs');
-  const deadline =
-    values.minutes === undefined ? Number.POSITIVE_INFINITY : performance.now() + whole(values.minutes, 0, 'minutes') * 60_000;
-  if (values.shrink) {
-    if (!single) throw new Error('--shrink needs one --seed');
-    return shrink({ seed: first, kiosks: kiosks === 0 ? pickSiteSize(first) : kiosks, reserves });
+/** Returns the exit status. */
+function simulate(options: Options): number {
+  const { kiosks, minutes, reserves = false } = options;
+  const single = options.seed !== undefined && options.runs === undefined && minutes === undefined;
+  const first = options.seed ?? Math.floor(Math.random() * 2 ** 40);
+  const runs = single ? 1 : (options.runs ?? (minutes === undefined ? RUNS : Number.POSITIVE_INFINITY));
+  const deadline = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
+  if (options.shrink) {
+    if (!single) throw new UsageError('--shrink needs one --seed');
+    return shrink({ seed: first, kiosks: kiosks ?? pickSiteSize(first), reserves });
   }
   const points = new Map<string, number>();
   const messages = new Map<string, number>();
@@ -65,10 +39,10 @@ function main(): number {
     const seed = first + done;
     const tail: string[] = [];
     const trace = (line: string) => {
-      if (single || values.trace) process.stdout.write(`${line}\n`);
+      if (single || options.trace) process.stdout.write(`${line}\n`);
       else if (tail.push(line) > TAIL) tail.shift();
     };
-    const size = kiosks === 0 ? pickSiteSize(seed) : kiosks;
+    const size = kiosks ?? pickSiteSize(seed);
     try {
       const result = randomRun({ seed, kiosks: size, reserves, trace });
       steps += result.steps;
@@ -101,9 +75,20 @@ function pickSiteSize(seed: number): number {
   return [3, 5, 4, 3, 1, 5, 2, 7][seed % 8]!;
 }
 
-try {
-  process.exitCode = main();
-} catch (error) {
-  process.stderr.write(`${(error as Error).message}\n`);
-  process.exitCode = 2;
-}
+const program = createProgram('npm run simulate --')
+  .description(
+    'Runs the real engine of several kiosks in a simulated world with faults: lost, late, duplicated and reordered messages, links cut ' +
+      'in one or both directions, crashes that lose unsynced writes, pauses, membership changes. Checks every rule after every step.',
+  )
+  .option('--seed <n>', 'replay one run, with its trace', wholeNumber('--seed', 0))
+  .option('--kiosks <n>', 'the number of kiosks (default: the seed decides)', wholeNumber('--kiosks', 1, 9))
+  .option('--runs <n>', `the number of runs, with random seeds or from --seed on (default: ${RUNS})`, wholeNumber('--runs', 0))
+  .option('--minutes <n>', 'run random seeds for this long', wholeNumber('--minutes', 0))
+  .option('--reserves', 'the kiosks keep reserves, and sell from them while they are cut off')
+  .option('--trace', 'print the trace of every run')
+  .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")
+  .action((options: Options) => {
+    process.exitCode = simulate(options);
+  });
+
+void runProgram(program);

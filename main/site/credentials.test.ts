@@ -4,12 +4,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EXPIRY_WARNING_MS } from '../../shared/constants';
+import { cli } from '../cli/testing/run';
 import { Credentials } from './credentials';
 import { type Bundle, bundleFolder, loadBundle, readExpiry, siteFileIn } from './load';
-import { runSite } from '../cli/site';
 
 const HOUR_MS = 60 * 60 * 1000;
-const QUIET = { out: () => undefined, error: () => undefined };
 
 let folder: string;
 let now: number;
@@ -18,7 +17,7 @@ let bundle: Bundle;
 let credentials: Credentials;
 beforeEach(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-credentials-'));
-  expect(await runSite(['create', folder, '--site', 'one', '--kiosks', '1'], QUIET)).toBe(0);
+  expect(await cli('site', 'create', folder, '--site', 'one', '--kiosks', '1')).toMatchObject({ status: 0 });
   const loaded = await loadBundle(folder, 1);
   if (!loaded.ok) throw new Error(loaded.message);
   bundle = loaded.value;
@@ -54,7 +53,7 @@ describe("a kiosk's certificate", () => {
   it('is replaced by a new valid bundle; an incomplete or wrong one is ignored', async () => {
     expect(await credentials.renewed()).toBeNull();
     const certificate = path.join(bundleFolder(folder, 1), 'kiosk.crt');
-    expect(await runSite(['renew', folder], QUIET)).toBe(0);
+    expect(await cli('site', 'renew', folder)).toMatchObject({ status: 0 });
     const renewed = await loadBundle(folder, 1);
     if (!renewed.ok) throw new Error(renewed.message);
     // An incomplete copy: a key without its certificate.

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
+import { cli } from '../cli/testing/run';
 import { loadBundle, loadSite } from './load';
-import { runSite } from '../cli/site';
 import {
   gatherProvisioning,
   installProvisioning,
@@ -28,19 +28,7 @@ async function texts(below: string): Promise<string[]> {
   return Promise.all(files.map((entry) => readFile(path.join(entry.parentPath, entry.name), 'utf8')));
 }
 
-async function run(...args: readonly string[]): Promise<{ status: number; out: string; error: string }> {
-  let out = '';
-  let error = '';
-  const status = await runSite(args, {
-    out: (text) => {
-      out += text;
-    },
-    error: (text) => {
-      error += text;
-    },
-  });
-  return { status, out, error };
-}
+const run = (...args: readonly string[]) => cli('site', ...args);
 
 beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-provisioning-'));

@@ -5,9 +5,9 @@ import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parseSite, type SiteFile } from '../../shared/domain/site';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
+import { cli } from '../cli/testing/run';
 import { createAuthority, createKioskCertificate } from './authority';
 import { bundleFolder, checkBundle, findKiosk, loadBundle, loadSite, readSerial, siteFileIn } from './load';
-import { runSite } from '../cli/site';
 
 let root: string;
 /** A site of three kiosks. Tests may read and copy it but not change it. */
@@ -26,19 +26,7 @@ beforeEach(() => {
   folder = path.join(root, `site-${count}`);
 });
 
-async function run(...args: string[]): Promise<{ status: number; out: string; error: string }> {
-  let out = '';
-  let error = '';
-  const status = await runSite(args, {
-    out: (text) => {
-      out += text;
-    },
-    error: (text) => {
-      error += text;
-    },
-  });
-  return { status, out, error };
-}
+const run = (...args: readonly string[]) => cli('site', ...args);
 
 async function copyOfModel(): Promise<string> {
   await cp(model, folder, { recursive: true });
@@ -192,13 +180,16 @@ describe('create', () => {
   });
 
   it.each([
-    [['create'], "name the site's folder"],
-    [['create', 'x', 'y', '--site', 'a'], 'takes one folder; what is "y"'],
+    [['create'], "missing required argument 'folder'"],
+    [
+      ['create', 'x', 'y', '--site', 'a'],
+      "too many arguments for 'create': expected 1 argument but got 2; see npm run site -- create --help",
+    ],
     [['create', 'x'], '--site ID'],
     [['create', 'x', '--site', 'a/b'], '"a/b" does not'],
     [['create', 'x', '--site', 'a', '--kiosks', '0'], '--kiosks is a whole number from 1 to 255, not "0"'],
     [['create', 'x', '--site', 'a', '--kiosks', '1e2'], 'not "1e2"'],
-    [['create', 'x', '--site', 'a', '--kiosks', '2', '--members', '3'], '--members is a whole number from 1 to 2, not "3"'],
+    [['create', 'x', '--site', 'a', '--kiosks', '2', '--members', '3'], '--members 3 is more than the 2 kiosks'],
     [['create', 'x', '--site', 'a', '--members', '7'], '--members 7 is more than the 5 kiosks'],
     [['create', 'x', '--site', 'a', '--host', 'a b'], '--host is a host name or an IP address, not "a b"'],
     [['create', 'x', '--site', 'a', '--base-port', '65533'], 'is too high for 5 kiosks'],
@@ -207,25 +198,30 @@ describe('create', () => {
     [['create', 'x', '--site', 'a', '--event', 'm/x=5'], 'id: must be 1 to 64 of'],
     [['create', 'x', '--site', 'a', '--event', 'm=0'], 'the capacity is a whole number from 1 to 1000000'],
     [['create', 'x', '--site', 'a', '--event', 'm=5:99999999'], 'the price is a whole number of cents from 0 to 10000000'],
-    [['create', 'x', '--site', 'a', '--event', 'm=5', '--event', 'm=6'], '--event m stands there twice'],
+    [['create', 'x', '--site', 'a', '--event', 'm=5', '--event', 'm=6'], '--event m is given twice'],
     [['create', 'x', '--site', 'a', '--colour', 'red'], '--colour'],
     [['create', 'x', '--site', 'a', '--currency', 'EURO'], '--currency is a code of three capital letters, for example EUR, not "EURO"'],
     [['create', 'x', '--site', 'a', '--currency', 'EUX'], 'not "EUX"'],
     [['create', 'x', '--site', 'a', '--time-zone', 'Europe/Bonn'], '--time-zone is a name such as Europe/Berlin, not "Europe/Bonn"'],
-    [['create', 'x', '--site'], '--site needs a value'],
-    [['create', 'x', '--site', 'a', '--kiosks', '-3'], '--kiosks needs a value'],
+    [['create', 'x', '--site'], "option '--site <id>' argument missing"],
+    [['create', 'x', '--site', 'a', '--kiosks', '-3'], '--kiosks is a whole number from 1 to 255, not "-3"'],
     [['remove', 'x'], 'there is no command "remove"'],
-    [['add', 'x'], 'say which kiosk: --kiosk ID'],
+    [['add', 'x'], "required option '--kiosk <id>' not specified"],
     [['add', 'x', '--kiosk', '256'], 'a whole number from 1 to 255'],
     [['add', 'x', '--kiosk', '6', '--port', '0'], '--port is a whole number from 1 to 65535, not "0"'],
     [['check', 'x', '--kiosk', '6'], '--kiosk'],
-    [['list'], "name the site's folder"],
+    [['list'], "missing required argument 'folder'"],
   ])('refuses %j as a usage error', async (args, words) => {
     expect(await run(...args)).toMatchObject({ status: 2, out: '', error: expect.stringContaining(words) });
   });
 
-  it.each([[[]], [['--help']], [['create', '--help']], [['help']]])('%j prints the help', async (args) => {
+  it.each([[[]], [['--help']], [['help']]])('%j prints the help', async (args) => {
     expect(await run(...args)).toMatchObject({ status: 0, error: '', out: expect.stringContaining('npm run site -- <command> <folder>') });
+  });
+
+  it('create --help lists the options of create', async () => {
+    const help = /npm run site -- create .*--base-port <port>/s;
+    expect(await run('create', '--help')).toEqual({ status: 0, error: '', out: expect.stringMatching(help) });
   });
 });
 
@@ -599,12 +595,12 @@ describe('renew and revoke', () => {
   });
 
   it.each([
-    [['renew'], "name the site's folder"],
-    [['renew', 'f', '--kiosk', 'x'], 'say which kiosk'],
+    [['renew'], "missing required argument 'folder'"],
+    [['renew', 'f', '--kiosk', 'x'], 'a kiosk id is a whole number from 1 to 255, not "x"'],
     [['renew', 'f', '--days', '0'], '--days is a whole number from 1 to 3650'],
-    [['revoke', 'f'], 'say which kiosk'],
+    [['revoke', 'f'], "required option '--kiosk <id>' not specified"],
     [['stolen', 'f'], 'say which kiosk'],
-    [['stolen', 'f', '2', '3'], 'what is "3"'],
+    [['stolen', 'f', '2', '3'], 'too many arguments'],
   ])('%j is a usage error', async (args, words) => {
     expect(await run(...args)).toMatchObject({ status: 2, error: expect.stringContaining(words) });
   });

@@ -15,7 +15,7 @@ export async function prepareSite(folder, release) {
   for (const working of [shown, staged]) rmSync(working, { recursive: true, force: true });
   mkdirSync(shown, { recursive: true });
   // This also checks that the site's id is a plain name, so it must come before the id is used in a path.
-  const list = await run(process.execPath, [path.join(ROOT, 'out', 'main', 'site.js'), 'provision', folder, '--to', staged]);
+  const list = await run(process.execPath, [path.join(ROOT, 'out', 'main', 'cli.js'), 'site', 'provision', folder, '--to', staged]);
   // trim removes a byte order mark.
   const { site } = JSON.parse(readFileSync(path.join(folder, 'site.json'), 'utf8').trim());
   // By name, so that nothing else from that folder gets into a package.

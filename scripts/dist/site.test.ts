@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runSite } from '../../main/cli/site';
+import { cli } from '../../main/cli/testing/run';
 import { openProvisioning } from '../../main/site/provisioning';
 import { prepareSite } from './site.mjs';
 
@@ -27,7 +27,7 @@ function prepare(changes: object) {
 }
 
 beforeAll(async () => {
-  await runSite(['create', at('site'), '--site', 'one', '--kiosks', '1'], { out() {}, error() {} });
+  await cli('site', 'create', at('site'), '--site', 'one', '--kiosks', '1');
   site = JSON.parse(read('site/site.json'));
 });
 afterAll(() => rmSync(root, { recursive: true }));

@@ -39,7 +39,8 @@ export function makeDemoSite() {
     execFileSync(
       process.execPath,
       [
-        path.join(ROOT, 'out', 'main', 'site.js'),
+        path.join(ROOT, 'out', 'main', 'cli.js'),
+        'site',
         'create',
         folder,
         '--site',
@@ -68,7 +69,7 @@ function markAsDemo(file) {
 
 /** Asks the first kiosk of the demo site. Null if it refuses. */
 function ask(siteFile, ...command) {
-  const args = [path.join(ROOT, 'out', 'main', 'client.js'), String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
+  const args = [path.join(ROOT, 'out', 'main', 'cli.js'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
     execFile(process.execPath, args, (error, stdout) => resolve(error === null ? JSON.parse(stdout) : null));
   });

@@ -1,7 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import path from 'node:path';
-import { build } from 'vite';
 import type { Response } from '../../../shared/api/responses';
 
 export type LinedResponse = Response & { readonly line: number };
@@ -12,18 +10,6 @@ export interface ProgramRun {
   readonly stderr: string;
 }
 
-/** Bundles the client into one file, as the build does. @returns its path */
-export async function bundleClient(folder: string): Promise<string> {
-  const out = path.join(folder, 'bundle');
-  await build({
-    configFile: false,
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: { ssr: path.resolve(import.meta.dirname, '../index.ts'), outDir: out, target: 'node20.18', emptyOutDir: true },
-  });
-  return path.join(out, 'index.js');
-}
-
 /** A client process. The test writes its input and reads its output line by line. */
 export class ProgramClient {
   private stdout = '';
@@ -32,7 +18,9 @@ export class ProgramClient {
   private readonly closed: Promise<unknown[]>;
 
   constructor(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
-    this.child = spawn(process.execPath, [program, ...args], { env: { ...process.env, INIT_CWD: process.cwd(), ...environment } });
+    this.child = spawn(process.execPath, [program, 'client', ...args], {
+      env: { ...process.env, INIT_CWD: process.cwd(), ...environment },
+    });
     this.closed = once(this.child, 'close');
     this.child.stdout.setEncoding('utf8').on('data', (text: string) => {
       this.stdout += text;

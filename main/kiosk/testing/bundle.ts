@@ -3,13 +3,12 @@ import path from 'node:path';
 import { build } from 'vite';
 
 const ROOT = path.resolve(import.meta.dirname, '../../..');
-const ENTRIES = { kiosk: 'main/cli/kiosk.ts', site: 'main/site/index.ts' };
 
 /** A change of the sources: in this file, the first text becomes the second one. */
 export type Change = readonly [file: string, from: string, to: string];
 
-/** Bundles a program of the current sources into `folder`, as one minified file that needs nothing else. */
-export async function bundle(program: keyof typeof ENTRIES, folder: string, changes: readonly Change[] = []): Promise<void> {
+/** Bundles the command-line program of the current sources into `folder`, as one minified file, cli.js, that needs nothing else. */
+export async function bundle(folder: string, changes: readonly Change[] = []): Promise<void> {
   const open = new Set(changes);
   await build({
     configFile: false,
@@ -17,12 +16,12 @@ export async function bundle(program: keyof typeof ENTRIES, folder: string, chan
     root: ROOT,
     ssr: { noExternal: true },
     build: {
-      ssr: path.join(ROOT, ENTRIES[program]),
+      ssr: path.join(ROOT, 'main/cli/index.ts'),
       outDir: folder,
       emptyOutDir: false,
       target: 'node20.18',
       minify: true,
-      rolldownOptions: { output: { entryFileNames: `${program}.js`, format: 'cjs', codeSplitting: false } },
+      rolldownOptions: { output: { entryFileNames: 'cli.js', format: 'cjs', codeSplitting: false } },
     },
     plugins: [
       {

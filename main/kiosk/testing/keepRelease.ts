@@ -26,10 +26,10 @@ export async function keepRelease(): Promise<void> {
   const hasty = path.join(builds, 'hasty');
   let site: Site | null = null;
   try {
-    await Promise.all([bundle('kiosk', release), bundle('site', release)]);
-    await bundle('kiosk', hasty, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
+    await bundle(release);
+    await bundle(hasty, [['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 40']]);
     site = await new Site(undefined, release).createFiles({ events: ['match=100000:1200'], kiosks: GUEST, members: MEMBERS.length });
-    await keep(site, path.join(release, 'kiosk.js'), await history(site, hasty, release));
+    await keep(site, path.join(release, 'cli.js'), await history(site, hasty, release));
   } finally {
     await site?.remove();
     await rm(builds, { recursive: true });

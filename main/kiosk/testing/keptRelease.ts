@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
@@ -17,7 +17,9 @@ import { writeDurably } from '../../storage/files';
 /** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
 
 const FOLDER = path.join(import.meta.dirname, 'releases');
-const PROGRAM = path.join(FOLDER, 'kiosk.js.br');
+const PROGRAM = path.join(FOLDER, 'cli.js.br');
+/** The program of a release from before cli.js. It is only the kiosk, and takes no subcommand. */
+const KIOSK_PROGRAM = path.join(FOLDER, 'kiosk.js.br');
 const DATA_NAME = /^data-(.+)\.json\.br$/;
 const MARKER = 'journal.exists';
 const KIOSKS = [1, 2, 3];
@@ -60,13 +62,17 @@ export async function keep(site: Site, program: string, said: RecordedResponses)
   const { uid } = await site.readSite();
   const kept: Kept = { uid, key: await readFile(ticketPublicFile(site.siteFolder), 'utf8'), said, files };
   await writeFile(PROGRAM, brotliCompressSync(await readFile(program)));
+  await rm(KIOSK_PROGRAM, { force: true });
   await writeFile(dataFile(APP_VERSION), brotliCompressSync(JSON.stringify(kept)));
 }
 
-/** Unpacks the program of the last release into a folder. */
+/** Unpacks the program of the last release into a folder, as cli.js. */
 export async function keptProgram(folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
-  await writeFile(path.join(folder, 'kiosk.js'), brotliDecompressSync(await readFile(PROGRAM)));
+  const isKioskOnly = existsSync(KIOSK_PROGRAM);
+  const program = brotliDecompressSync(await readFile(isKioskOnly ? KIOSK_PROGRAM : PROGRAM));
+  await writeFile(path.join(folder, isKioskOnly ? 'kiosk.js' : 'cli.js'), program);
+  if (isKioskOnly) await writeFile(path.join(folder, 'cli.js'), "process.argv.splice(2, 1);\nrequire('./kiosk.js');\n");
   return folder;
 }
 

@@ -13,13 +13,13 @@ import type { KioskService } from '../../../shared/api/service';
 import type { SiteFile } from '../../../shared/domain/site';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { skipBecause } from '../../../shared/testing/skip';
+import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
 import { createKioskCertificate } from '../../site/authority';
 import { readAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
-import { runSite } from '../../cli/site';
 import { checkRuntime } from './checks';
-import { examine, runDoctor } from './doctor';
+import { examine } from './doctor';
 import { checkFonts, hasLetter } from './fonts';
 import { checkAddress, checkPeer, checkPrinter } from './network';
 
@@ -28,13 +28,12 @@ let folder: string;
 let data: string;
 let site: SiteFile;
 const closers: (() => unknown)[] = [];
-const SILENT = { out: () => undefined, error: () => undefined };
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-doctor-'));
   folder = path.join(root, 'site');
   data = path.join(root, 'data');
-  expect(await runSite(['create', folder, '--site', 'test', '--kiosks', '3'], SILENT)).toBe(0);
+  expect(await cli('site', 'create', folder, '--site', 'test', '--kiosks', '3')).toMatchObject({ status: 0 });
   const ports = await freePorts(3);
   site = JSON.parse(await readFile(siteFileIn(folder), 'utf8')) as SiteFile;
   site = { ...site, kiosks: site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index]! })) };
@@ -116,13 +115,13 @@ describe('the doctor', () => {
 
   it('finds faults of certificate, keys and data folder', async (context) => {
     skipOnWindows(context, 'Windows has no permission bits');
-    await runSite(['renew', folder, '--kiosk', '1', '--days', '10'], SILENT);
+    await cli('site', 'renew', folder, '--kiosk', '1', '--days', '10');
     expect(await find('certificate')).toMatchObject({
       state: 'warning',
       what: expect.stringMatching(/^it ends on 20/),
       remedy: expect.stringContaining('renew'),
     });
-    await runSite(['revoke', folder, '--kiosk', '1'], SILENT);
+    await cli('site', 'revoke', folder, '--kiosk', '1');
     expect(await find('certificate')).toMatchObject({ state: 'bad', what: expect.stringContaining('revoked') });
     await chmod(path.join(bundleFolder(folder, 1), 'kiosk.key'), 0o644);
     expect(await find('keys')).toMatchObject({ state: 'bad', remedy: expect.stringContaining('chmod 600') });
@@ -285,12 +284,7 @@ describe('the doctor', () => {
   });
 
   it('is a program with text, JSON and an exit status', async () => {
-    const run = async (...args: string[]) => {
-      let out = '';
-      let error = '';
-      const status = await runDoctor(args, { out: (text) => (out += text), error: (text) => (error += text) });
-      return { status, out, error };
-    };
+    const run = (...args: string[]) => cli('doctor', ...args);
     const args = ['1', '--site', siteFileIn(folder), '--data', data];
     expect(await run(...args)).toMatchObject({
       status: 0,

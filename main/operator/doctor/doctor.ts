@@ -1,62 +1,11 @@
 import path from 'node:path';
-import { parseArgs } from 'node:util';
 import { TimeoutError, withTimeout } from '../../../shared/timeout';
-import { dataFolder, demoSiteFile, fromCaller } from '../../site/folders';
+import { dataFolder } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
-import type { Output } from '../../cli/site';
-import { ownCommand, renewal } from '../../site/remedies';
-import { parseKioskId } from '../place';
+import { renewal } from '../../site/remedies';
 import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
-
-const DOCTOR_HELP = `${ownCommand('doctor')} <kiosk_id> [--site FILE] [--data DIR] [--json]
-
-  Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file,
-  certificate and keys, data folder, disk space and speed, port, address, the kiosk itself, the address,
-  certificate and clock of every other kiosk, the printer, and fonts for the site's names. It changes
-  nothing. The kiosk may be running or not.
-
-  Exit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.
-`;
-
-const WELL = 0;
-const ILL = 1;
-const USAGE_ERROR = 2;
-const MARKS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
-
-/** Runs `npm run doctor -- ...`. @returns the exit status */
-export async function runDoctor(args: readonly string[], output: Output): Promise<number> {
-  let read: { values: { site?: string; data?: string; json?: boolean; help?: boolean }; positionals: string[] };
-  try {
-    const options = {
-      site: { type: 'string' },
-      data: { type: 'string' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    } as const;
-    read = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    output.error(`${(error as Error).message.split(/[.\n]/)[0]}; see ${ownCommand('doctor')} --help\n`);
-    return USAGE_ERROR;
-  }
-  const { values, positionals } = read;
-  if (values.help) {
-    output.out(DOCTOR_HELP);
-    return WELL;
-  }
-  const [word, ...more] = positionals;
-  const kiosk = parseKioskId(word);
-  if (kiosk === null || more.length > 0) {
-    output.error(`give the number of a kiosk; see ${ownCommand('doctor')} --help\n`);
-    return USAGE_ERROR;
-  }
-  const siteFile = values.site === undefined ? demoSiteFile() : fromCaller(values.site);
-  const checks = await examine(kiosk, siteFile, values.data === undefined ? null : fromCaller(values.data));
-  if (values.json) output.out(`${JSON.stringify(checks)}\n`);
-  else for (const check of checks) output.out(checkText(check));
-  return checks.some(({ state }) => state === 'bad') ? ILL : WELL;
-}
 
 /** Runs all checks that are possible. */
 export async function examine(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
@@ -105,8 +54,4 @@ function checkDisk(data: string, uid: string, kiosk: number): Promise<readonly C
     if (!(error instanceof TimeoutError)) throw error;
     return [bad('disk', error.message, 'check the disk, or replace it')];
   });
-}
-
-function checkText({ name, state, what, remedy }: Check): string {
-  return `[${MARKS[state]}] ${name}: ${what}\n${remedy === null ? '' : `       -> ${remedy}\n`}`;
 }

@@ -1,0 +1,42 @@
+import type { Command } from 'commander';
+import { audit, formatReport, isVerified, loadAuditedSite } from '../operator/audit';
+import { readCodeFile } from '../operator/sealedFile';
+import { openSource, type Source } from '../operator/source';
+import { loadSite } from '../site/load';
+import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
+import { parsePath, siteOption } from './options';
+
+interface Options {
+  readonly site?: string;
+  readonly codeFile?: string;
+  readonly json?: true;
+}
+
+export function define(command: Command, installedSite?: string): void {
+  command
+    .description(
+      'Checks the history of a site entry by entry: each has to follow from the one before by the chain of hashes, and applying ' +
+        'the log from the start has to give the same results. Then it adds up all sales, including those that this kiosk made offline ' +
+        'and has not reported yet. It shows the first entry that was changed. It changes nothing, and the kiosk may be running.\n\n' +
+        "Give several histories to compare them. If somebody rewrote one kiosk's history with new hashes, another kiosk's folder or an " +
+        'earlier signed backup shows it.',
+    )
+    .argument('<history...>', "a kiosk's data folder or a backup")
+    .addOption(
+      siteOption(installedSite, "the site's site.json, next to tickets.pub; needed to check a history's site and a backup's signature"),
+    )
+    .option('--code-file <file>', 'the code that a backup was encrypted with', parsePath)
+    .option('--json', 'print one line of JSON for each history')
+    .addHelpText('after', '\nExit status: 0 verified, 1 not verified, 2 wrong arguments.')
+    .action(auditHistories);
+}
+
+async function auditHistories(histories: readonly string[], { site: siteFile, codeFile, json }: Options): Promise<void> {
+  const site = siteFile === undefined ? null : await loadAuditedSite(siteFile, unwrap(await loadSite(siteFile), USAGE_STATUS).uid);
+  const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
+  const sources: Source[] = [];
+  for (const history of histories) sources.push(unwrap(await openSource(parsePath(history), code), USAGE_STATUS));
+  const results = await audit(sources, site);
+  for (const result of results) print(json ? JSON.stringify(result) : formatReport(result));
+  if (!results.every(isVerified)) process.exitCode = FAILURE_STATUS;
+}

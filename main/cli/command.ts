@@ -1,0 +1,96 @@
+import { Command, CommanderError } from 'commander';
+import { ownCommand } from '../site/remedies';
+
+/** What all command lines share: how they print, how they fail, and their exit statuses. */
+
+/** The exit status if the work was not done, or a check did not pass. */
+export const FAILURE_STATUS = 1;
+/** The exit status if the arguments are wrong. */
+export const USAGE_STATUS = 2;
+
+/** Ends a command because its arguments are wrong. The message is printed with a pointer to `--help`. */
+export class UsageError extends Error {}
+
+/** Ends a command with a message on standard error, and without a stack trace. */
+export class CommandError extends Error {
+  constructor(
+    message: string,
+    readonly status = FAILURE_STATUS,
+  ) {
+    super(message);
+  }
+}
+
+/** Returns the value of a result. @throws CommandError with the result's message and this exit status if there is none */
+export function unwrap<T>(
+  result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string },
+  status = FAILURE_STATUS,
+): T {
+  if (!result.ok) throw new CommandError(result.message, status);
+  return result.value;
+}
+
+/** Writes a line to standard output. */
+export function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}
+
+/** Writes a line to standard error. */
+export function printError(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
+/**
+ * Creates a command that throws instead of ending the process, and leaves error messages to `runProgram`. Its subcommands inherit that.
+ * @param name what the user types to start it, for example `npm run fuzz --`
+ */
+export function createProgram(name: string): Command {
+  return new Command(name)
+    .exitOverride()
+    .enablePositionalOptions()
+    .showSuggestionAfterError(false)
+    .configureOutput({ outputError: () => undefined })
+    .configureHelp({ commandUsage: (command) => `${formatInvocation(command)} ${command.usage()}` });
+}
+
+/**
+ * Parses the arguments and runs the action that they select. An action that has printed a negative result sets `process.exitCode`.
+ * @returns the exit status, which is also left in `process.exitCode`
+ * @throws whatever the action throws, except a `UsageError` or a `CommandError`
+ */
+export async function runProgram(program: Command, args: readonly string[] = process.argv.slice(2)): Promise<number> {
+  try {
+    await program.parseAsync(args, { from: 'user' });
+  } catch (error) {
+    if (error instanceof CommandError) {
+      printError(error.message);
+      process.exitCode = error.status;
+    } else if (error instanceof CommanderError && error.code.startsWith('commander.help')) {
+      process.exitCode = error.exitCode === 0 ? 0 : USAGE_STATUS;
+    } else {
+      printError(`${describeUsageError(error)}; see ${formatInvocation(findSubcommand(program, args))} --help`);
+      process.exitCode = USAGE_STATUS;
+    }
+  }
+  return Number(process.exitCode ?? 0);
+}
+
+/** Says in one sentence what is wrong with the arguments. @throws the error itself if it is not about the arguments */
+export function describeUsageError(error: unknown): string {
+  if (error instanceof UsageError) return error.message;
+  if (error instanceof CommanderError) return error.message.replace(/^error: |\.$/g, '').replace('. Expected', ': expected');
+  throw error;
+}
+
+/** Returns what the user types to start a command, for example `npm run site -- create` or `quorum-kiosk-tool site create`. */
+function formatInvocation(command: Command): string {
+  const { parent } = command;
+  if (parent === null) return command.name();
+  return parent.parent === null ? ownCommand(command.name()) : `${formatInvocation(parent)} ${command.name()}`;
+}
+
+/** Returns the innermost subcommand that the first arguments name, or the command itself. */
+function findSubcommand(command: Command, [name, ...rest]: readonly string[]): Command {
+  const subcommand = command.commands.find((other) => other.name() === name);
+  return subcommand === undefined ? command : findSubcommand(subcommand, rest);
+}

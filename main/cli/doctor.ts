@@ -1,0 +1,32 @@
+import type { Command } from 'commander';
+import type { KioskId } from '../../shared/ballot';
+import type { Check } from '../operator/doctor/checks';
+import { examine } from '../operator/doctor/doctor';
+import { demoSiteFile } from '../site/folders';
+import { FAILURE_STATUS, print } from './command';
+import { dataOption, type PathOptions, parseKioskId, siteOption } from './options';
+
+const LABELS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
+
+export function define(command: Command, installedSite?: string): void {
+  command
+    .description(
+      'Checks everything that a kiosk needs on this machine, and says how to fix what is wrong: site file, certificate and keys, ' +
+        'data folder, disk space and speed, port, address, the kiosk itself, the address, certificate and clock of every other kiosk, ' +
+        "the printer, and fonts for the site's names. It changes nothing. The kiosk may be running or not.",
+    )
+    .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
+    .addOption(siteOption(installedSite))
+    .addOption(dataOption())
+    .option('--json', 'print the results as JSON')
+    .addHelpText('after', '\nExit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.')
+    .action(async (kiosk: KioskId, { site, data, json }: PathOptions & { readonly json?: true }) => {
+      const checks = await examine(kiosk, site ?? demoSiteFile(), data ?? null);
+      print(json ? JSON.stringify(checks) : checks.map(formatCheck).join('\n'));
+      if (checks.some(({ state }) => state === 'bad')) process.exitCode = FAILURE_STATUS;
+    });
+}
+
+function formatCheck({ name, state, what, remedy }: Check): string {
+  return `[${LABELS[state]}] ${name}: ${what}${remedy === null ? '' : `\n       -> ${remedy}`}`;
+}

@@ -1,0 +1,7 @@
+import { OPERATOR_COMMANDS, runCli } from './program';
+
+/** The entry of out/main/cli.js, which runs on plain Node. `npm run site -- check x` is `node out/main/cli.js site check x`. */
+
+const kiosk = { summary: 'run a kiosk without a window', load: () => import('./kiosk') };
+
+void runCli({ kiosk, ...OPERATOR_COMMANDS }, process.argv.slice(2));

@@ -1,0 +1,43 @@
+import { Option } from 'commander';
+import type { KioskId } from '../../shared/ballot';
+import { KIOSK_ID_MAX } from '../../shared/constants';
+import { fromCaller } from '../site/folders';
+import { UsageError } from './command';
+
+/** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
+
+/** Returns a parser of whole numbers in a range. It accepts only digits, not "1e3" or "1.5". @param name the subject of its error message */
+export function wholeNumber(name: string, min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (/^\d+$/.test(text) && value >= min && value <= max) return value;
+    throw new UsageError(`${name} is a whole number from ${min} to ${max}, not "${text}"`);
+  };
+}
+
+export const parseKioskId: (text: string) => KioskId = wholeNumber('a kiosk id', 1, KIOSK_ID_MAX);
+
+/** Makes a path absolute, counting from the folder in which the user typed the command. */
+export function parsePath(text: string): string {
+  if (text === '') throw new UsageError('the name of a file or folder is empty');
+  // Commander takes whatever follows an option as its value, as in `--data --rejoin`.
+  if (text.startsWith('--')) throw new UsageError(`the name of a file or folder is missing before ${text}`);
+  return fromCaller(text);
+}
+
+/** @param installedSite the site file that this machine was set up with, if that is the default */
+export function siteOption(installedSite?: string, description = "the site's site.json (default: the demo site of npm start)"): Option {
+  const option = new Option('--site <file>', installedSite === undefined ? description : "the site's site.json").argParser(parsePath);
+  return installedSite === undefined ? option : option.default(installedSite, 'the site that this machine was set up for');
+}
+
+export function dataOption(): Option {
+  const description = "the kiosk's data folder (default: the site's folder in $QUORUM_HOME or in your data folder)";
+  return new Option('--data <dir>', description).argParser(parsePath);
+}
+
+/** The values of `siteOption` and `dataOption`, as absolute paths. */
+export interface PathOptions {
+  readonly site?: string;
+  readonly data?: string;
+}

@@ -1,0 +1,42 @@
+import type { Command } from 'commander';
+import { createProgram, runProgram } from './command';
+
+export interface Subcommand {
+  /** One line for the program's help. */
+  readonly summary: string;
+  /** Loads the module whose `define` gives the subcommand its arguments, its help and its action. */
+  readonly load: () => Promise<{ define(command: Command, installedSite?: string): void }>;
+}
+
+/** The subcommands that both a checkout and an installed app have. */
+export const OPERATOR_COMMANDS: Readonly<Record<string, Subcommand>> = {
+  client: { summary: 'send commands to a running kiosk: show, status, buy ...', load: () => import('./client') },
+  doctor: { summary: 'check ports, clocks, certificates, disk, printer and peers', load: () => import('./doctor') },
+  backup: { summary: 'save everything that was sold in one signed file', load: () => import('./backup') },
+  restore: { summary: 'restore a lost site from a backup', load: () => import('./restore') },
+  audit: { summary: 'check a backup or a data folder, entry by entry', load: () => import('./audit') },
+  verify: { summary: "check whether a ticket's code was signed by the site", load: () => import('./verify') },
+  site: { summary: 'make a site, its certificates, keys and provisioning files', load: () => import('./site') },
+};
+
+/**
+ * Runs the subcommand that the first argument names. Only its code is loaded, so that no subcommand slows the start of another.
+ * @param installedSite the site file that this machine was set up with. It is the default of `--site`.
+ * @returns the exit status
+ */
+export async function runCli(
+  subcommands: Readonly<Record<string, Subcommand>>,
+  args: readonly string[],
+  installedSite?: string,
+): Promise<number> {
+  const program = createProgram('quorum-kiosk-tool');
+  program.description(
+    "Runs one of the operator's programs. Each has its own --help. Run it as the user who sells: only that user can read the data.",
+  );
+  const selected = args.find((word) => word !== 'help');
+  for (const [name, { summary, load }] of Object.entries(subcommands)) {
+    const command = program.command(name).summary(summary);
+    if (name === selected) (await load()).define(command, installedSite);
+  }
+  return runProgram(program, args);
+}

@@ -1,0 +1,26 @@
+import { vi } from 'vitest';
+import { OPERATOR_COMMANDS, runCli } from '../program';
+
+export interface CliRun {
+  readonly status: number;
+  readonly out: string;
+  readonly error: string;
+}
+
+/** Runs a command line in this process, for example `cli('site', 'check', folder)`. Two calls must not overlap. */
+export function cli(...args: readonly string[]): Promise<CliRun> {
+  return capture(() => runCli(OPERATOR_COMMANDS, args));
+}
+
+/** Runs a program that returns its exit status, and collects what it writes to standard output and standard error. */
+export async function capture(program: () => Promise<number>): Promise<CliRun> {
+  const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
+  try {
+    const status = await program();
+    const [out = '', error = ''] = spies.map((spy) => spy.mock.calls.map(([text]) => text).join(''));
+    return { status, out, error };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    process.exitCode = 0;
+  }
+}
