@@ -9,12 +9,12 @@ import { RULES } from './rules';
 
 /** Kiosk 2 sends all messages, in this ballot. */
 const BALLOT = ballot(5, 2);
-const FOUNDED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) };
+const BOOTSTRAPPED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) };
 const LEARNED: JournalRecord = { t: 'learn', slot: 2, ballot: ballot(1, 3), value: batch('a') };
 
 /** Starts an acceptor from these records and lets it act. Returns what it sends and writes, and its promise now and after a restart. */
 function run(records: readonly JournalRecord[], act: (acceptor: Acceptor, core: Core) => unknown) {
-  const read = (more: readonly JournalRecord[]) => restore([FOUNDED, ...records, ...more], null, ZERO_BALLOT);
+  const read = (more: readonly JournalRecord[]) => restore([BOOTSTRAPPED, ...records, ...more], null, ZERO_BALLOT);
   const core = new Core(withDefaults({ self: member(1), initialMembers: [], firstRound: 0, random: () => 0 }), RULES, read([]));
   act(new Acceptor(core), core);
   const { messages, writes } = core.out.take([]);
@@ -60,13 +60,13 @@ it('a late Accept gets no vote for a slot that was chosen in a higher ballot', (
   expect(run([{ t: 'learn', slot: 2, ballot: ballot(6, 3), value: batch('b') }], (acceptor) => accept(acceptor)).messages).toEqual([]);
 });
 
-it('a Hold is confirmed only for a chosen slot, and after that fact is written', () => {
+it('a barrier is confirmed only for a chosen slot, and after that fact is written', () => {
   const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: BALLOT, value: batch('a'), chosen: 1 };
-  const hold = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
-  expect(run([accepted], hold).messages).toEqual([]);
+  const barrier = (acceptor: Acceptor) => acceptor.onBarrier(member(2), { t: 'hold', ballot: BALLOT, slot: 2 });
+  expect(run([accepted], barrier).messages).toEqual([]);
   const chosenInMemory = run([LEARNED], (acceptor, core) => {
     core.savedCommitIndex = 1;
-    hold(acceptor);
+    barrier(acceptor);
   });
   expect(chosenInMemory).toMatchObject({ written: [{ t: 'chosen', slot: 2 }], messages: [{ message: { t: 'held' }, after: 1 }] });
 });

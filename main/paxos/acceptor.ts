@@ -6,13 +6,18 @@ import { type MessageOf, page } from './messages';
 import type { Identity } from './values';
 
 /**
- * Phases 1b and 2b (Lamport, "Paxos Made Simple", section 2.2), for all slots at once. It answers every candidate and leader; they
- * check whose votes count. Invariant: promised >= every accepted ballot.
+ * The acceptor: phases 1b and 2b of Lamport, "Paxos Made Simple", section 2.2, with one promise for all slots.
+ *
+ * It responds to any proposer, even if this node is not a member; the proposer decides whose votes count. Every vote is sent only after
+ * it is on disk. Invariant: the promised ballot is at least as high as every accepted one.
  */
 export class Acceptor {
   constructor(private readonly core: Core) {}
 
-  /** Returns true if the ballot is (now) the promised one. */
+  /**
+   * Phase 1b: promises the ballot and reports the entries accepted so far, unless a higher ballot was promised. Returns whether the
+   * ballot is now the promised one.
+   */
   onPrepare(from: Identity, message: MessageOf<'prepare'>): boolean {
     const { core } = this;
     if (!ownsBallot(from, message.ballot)) return false;
@@ -34,7 +39,10 @@ export class Acceptor {
     return true;
   }
 
-  /** Returns true if the ballot is (now) the promised one. */
+  /**
+   * Phase 2b: accepts the entries, unless a higher ballot was promised. Returns whether the ballot is now the promised one.
+   * @throws InvariantError if an entry contradicts a committed value, or another value of the same ballot
+   */
   onAccept(from: Identity, message: MessageOf<'accept'>): boolean {
     const { core } = this;
     if (!ownsBallot(from, message.ballot)) return false;
@@ -48,12 +56,13 @@ export class Acceptor {
       slots.push(slot);
       const stored = core.log.get(slot);
       if (slot <= core.log.commitIndex) {
-        // A late Accept of a replaced leader: this kiosk learned the slot by a page and has promised nothing since.
+        // This is a late Accept from a deposed leader. It passed the check above because this node learned the slot from a log page,
+        // which raises no promise. Its value may differ from the chosen one, so it gets no vote.
         if (stored !== undefined && compareBallots(message.ballot, stored.ballot) < 0) {
           slots.pop();
           continue;
         }
-        // Above the ballot in which a value was chosen, only that value can be proposed.
+        // Once a value is chosen, every higher ballot proposes the same value (P2b in "Paxos Made Simple").
         invariant(
           slot <= core.log.base || (stored !== undefined && sameValue(stored.value, value)),
           `slot ${slot} is proposed again with another value than the chosen one`,
@@ -70,7 +79,7 @@ export class Acceptor {
       wrote = true;
     }
     if (!sameBallot(message.ballot, core.promised)) {
-      // A journaled acceptance implies the promise. If nothing was accepted, the promise needs a record.
+      // An accept record implies the promise of its ballot, so a promise record is needed only if nothing was written.
       if (wrote) core.raisePromise(message.ballot);
       else core.promise(message.ballot);
     }
@@ -80,7 +89,10 @@ export class Acceptor {
     return true;
   }
 
-  /** Confirms, once it is durable, that everything up to a slot is held as chosen. */
+  /**
+   * Acknowledges a barrier once a commit index of at least its slot is on disk. A node that is behind stays silent, and the leader asks
+   * again.
+   */
   onBarrier(from: Identity, message: MessageOf<'hold'>): void {
     const { core } = this;
     if (core.log.commitIndex < message.slot) return;
@@ -88,7 +100,7 @@ export class Acceptor {
     core.out.sendAfterWrites(from.kiosk, { t: 'held', ballot: message.ballot, slot: message.slot });
   }
 
-  /** Writes the chosen mark, unless the journal already has one at this slot or above. */
+  /** Journals the current commit index, unless the journaled one has already reached `slot`. */
   saveCommitIndex(slot: number): void {
     const { core } = this;
     if (core.savedCommitIndex >= slot) return;
@@ -101,7 +113,7 @@ export class Acceptor {
   }
 }
 
-/** Only the kiosk and incarnation named in a ballot may use it. */
+/** A ballot may be used only by the incarnation that it names. That is what keeps two proposers from sharing one. */
 function ownsBallot(from: Identity, ballot: Ballot): boolean {
   return ballot.kiosk === from.kiosk && ballot.incarnation === from.incarnation;
 }

@@ -7,14 +7,14 @@ import type { PeerStatus } from './messages';
 import { DIVERGENCE_ROUNDS, HASH_INTERVAL, HEARTBEAT_MS } from './timing';
 import type { Identity } from './values';
 
-/** Own hashes are kept for this many multiples of HASH_INTERVAL. */
+/** How many of its own hashes a node keeps. A peer that is further behind than that is not compared. */
 const HASHES_KEPT = 256;
 
-/** What to do about a state that differs from that of others. */
+/** The conclusion from state hashes that differ. */
 export type Verdict =
-  /** A majority has one other state: this kiosk is wrong and must stop. */
+  /** A majority agrees on another state, so this node is wrong and must stop. */
   | { readonly kind: 'wrong'; readonly own: StateHash }
-  /** No side has a majority yet: nothing is decided until more members are heard. */
+  /** Neither state has a majority yet. The node is suspended until more members report, or those in `by` go away. */
   | { readonly kind: 'disputed'; readonly by: readonly KioskId[] };
 
 interface PeerHash {
@@ -24,11 +24,14 @@ interface PeerHash {
   readonly agrees: boolean;
 }
 
-/** Kiosks compare the chained hash of their state at multiples of HASH_INTERVAL. */
+/**
+ * Detects replicas whose states have diverged, like etcd's corruption check. Paxos guarantees equal logs, but a bug or bad memory can
+ * still make the states differ. Heartbeats therefore carry the state hash of the last applied multiple of HASH_INTERVAL.
+ */
 export class DivergenceCheck {
   private readonly own = new Map<Slot, string>();
   private readonly peerHashes = new Map<VoterKey, PeerHash>();
-  /** A peer has a different state. Cached, because `verdict` runs after every input. */
+  /** Whether any peer's hash differs. It is cached because `verdict` runs after every step. */
   private hasMismatch = false;
   private mismatchSince: number | null = null;
 
@@ -62,7 +65,7 @@ export class DivergenceCheck {
     this.hasMismatch = [...this.peerHashes.values()].some(({ agrees }) => !agrees);
   }
 
-  /** Null if this kiosk may continue. */
+  /** Returns null if this node may carry on. */
   verdict(): Verdict | null {
     if (!this.hasMismatch) {
       this.mismatchSince = null;
@@ -71,7 +74,7 @@ export class DivergenceCheck {
     const { voters, rules, config, now } = this.core;
     const agreeing = new Set<VoterKey>([voterKey(config.self)]);
     const differing = new Map<string, Set<VoterKey>>();
-    // A member that has not applied this slot yet has no say.
+    // A peer's matching hash proves nothing if it is from before the first slot that differs.
     const from = Math.min(...[...this.peerHashes.values()].flatMap(({ slot, agrees }) => (agrees ? [] : [slot])));
     for (const [voter, { slot, hash, agrees }] of this.peerHashes) {
       const state = `${slot} ${hash}`;
@@ -83,7 +86,7 @@ export class DivergenceCheck {
     const by = voters.filter((member) => this.peerHashes.get(voterKey(member))?.agrees === false).map(({ kiosk }) => kiosk);
     if (rules.quorum(voters, agreeing) || by.length === 0 || !isMember(voters, config.self)) return null;
     this.mismatchSince ??= now;
-    // Give the others a few rounds to report their hashes.
+    // Wait a few rounds before suspending, because the remaining members may be about to settle the matter.
     return now - this.mismatchSince < DIVERGENCE_ROUNDS * HEARTBEAT_MS ? null : { kind: 'disputed', by };
   }
 }

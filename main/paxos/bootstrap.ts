@@ -4,35 +4,38 @@ import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
 import { HEARTBEAT_MS, type Millis } from './timing';
-import type { App, Bootstrap as FoundingValue, Identity, Member } from './values';
+import type { App, Bootstrap, Identity, Member } from './values';
 
-/** The initial members cannot agree on slot 1. */
+/** A reason why the initial members will never agree on slot 1. The operator has to resolve it. */
 type Conflict<A extends App = App> =
-  /** Other cluster. */
+  /** The peer is configured with another cluster id. */
   | { readonly kind: 'other-cluster'; readonly kiosk: KioskId }
-  /** Old incarnation. */
+  /** The peer has signed an entry that names an earlier incarnation of this node. */
   | { readonly kind: 'old-incarnation'; readonly kiosk: KioskId }
-  /** Other entry. */
+  /** The peer has signed different members or different application data. */
   | { readonly kind: 'other-entry'; readonly kiosk: KioskId; readonly ours: A['bootstrap']; readonly theirs: A['bootstrap'] };
 
-/** Status. */
+/** What a node is waiting for while it does not know slot 1. */
 export type BootstrapStatus<A extends App = App> =
-  /** Joining. */
+  /** It takes no part in the bootstrap, and will learn the log from a peer. */
   | { readonly kind: 'joining' }
-  /** No log. */
+  /** It has lost its data, and no connected peer has a log. */
   | { readonly kind: 'no-log' }
-  /** Signing. */
+  /** It is waiting for these initial members to connect or, once all are connected, to sign. */
   | { readonly kind: 'signing'; readonly awaited: readonly KioskId[] }
   | Conflict<A>;
 
 /**
- * The founding of a site. Each founder starts with an empty folder and durably signs one list of all founders' incarnations. The
- * list that all have signed becomes slot 1. An incarnation signs only once, so two lists can't both be signed by all.
+ * Chooses slot 1. Paxos cannot do that, because there is no configuration yet whose majority could vote.
+ *
+ * Instead, every initial member builds the same bootstrap entry, which lists the incarnations of all of them, and signs it by writing
+ * it to its journal. The entry is chosen once all have signed it. A majority would not do: after a node has lost its disk, two
+ * majorities could each start a cluster. An incarnation signs only once, so it is never part of two.
  */
 export class Bootstrapper {
+  /** The entry that each peer has signed, as canonical JSON. */
   private readonly signatures = new Map<KioskId, string>();
   private sentAt: Millis = Number.NEGATIVE_INFINITY;
-  /** Why the signature of a kiosk does not fit, by kiosk. */
   private readonly conflicts = new Map<KioskId, Conflict>();
 
   constructor(
@@ -44,21 +47,21 @@ export class Bootstrapper {
     return this.core.config.mayBootstrap && this.core.config.initialMembers.includes(this.core.config.self.kiosk);
   }
 
-  /** What the founding waits for; null once the site is founded. */
+  /** Null once slot 1 is known. */
   get status(): BootstrapStatus | null {
     if (this.core.bootstrapped) return null;
     if (!this.isInitialMember) {
       const hasLog = this.election.all().some(({ status }) => status !== null && status.chosen > 0);
       return { kind: this.core.config.mayBootstrap || hasLog ? 'joining' : 'no-log' };
     }
-    const [disagreement] = this.conflicts.values();
-    if (disagreement !== undefined) return disagreement;
+    const [conflict] = this.conflicts.values();
+    if (conflict !== undefined) return conflict;
     const missing = this.others().filter((kiosk) => this.election.neighbour(kiosk) === undefined);
     const awaited = missing.length > 0 ? missing : this.others().filter((kiosk) => !this.signatures.has(kiosk));
     return { kind: 'signing', awaited };
   }
 
-  /** Signs, sends the signature, and checks whether all have signed. Runs after every input until the site is founded. */
+  /** Signs as soon as possible, resends the signature, and commits slot 1 once all have signed. It runs after every step. */
   advance(): void {
     const { core } = this;
     if (core.bootstrapped || !this.isInitialMember) return;
@@ -76,7 +79,7 @@ export class Bootstrapper {
     this.commitIfSigned(core.signed);
   }
 
-  onSign(from: Identity, bootstrap: FoundingValue): void {
+  onSign(from: Identity, bootstrap: Bootstrap): void {
     const { core } = this;
     if (core.bootstrapped || !bootstrap.members.some((member) => sameIdentity(member, from))) return;
     this.signatures.set(from.kiosk, canonicalJson(bootstrap));
@@ -90,7 +93,7 @@ export class Bootstrapper {
     if (!this.core.bootstrapped && this.core.signed !== null) this.sendSignature(kiosk);
   }
 
-  private findConflict(kiosk: KioskId, bootstrap: FoundingValue, mine: Member | undefined): Conflict | null {
+  private findConflict(kiosk: KioskId, bootstrap: Bootstrap, mine: Member | undefined): Conflict | null {
     const { core } = this;
     if (bootstrap.uid !== core.config.uid) return { kind: 'other-cluster', kiosk };
     if (mine !== undefined && mine.incarnation !== core.config.self.incarnation) return { kind: 'old-incarnation', kiosk };
@@ -107,15 +110,15 @@ export class Bootstrapper {
     this.core.out.sendAfterWrites(kiosk, { t: 'sign', founding: this.core.signed });
   }
 
-  /** The list of founders, once all of them are linked. */
-  private buildEntry(): FoundingValue | null {
+  /** Returns the bootstrap entry, or null while an initial member is not connected. */
+  private buildEntry(): Bootstrap | null {
     const members: Member[] = [];
     let version = this.core.config.bootstrapVersion;
     for (const kiosk of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
       if (kiosk === this.core.config.self.kiosk) members.push(this.core.config.self);
       else {
         const neighbour = this.election.neighbour(kiosk);
-        // If a founder already has a log, the site exists: this kiosk learns that log.
+        // If a peer already has a log, the cluster exists, and this node must learn that log instead of starting another.
         if (neighbour === undefined || neighbour.status === null || neighbour.status.chosen > 0) return null;
         const { incarnation, name, host, port, priority } = neighbour.peer;
         members.push({ kiosk, incarnation, name, host, port, priority });
@@ -126,7 +129,7 @@ export class Bootstrapper {
     return completeBootstrap({ kind: 'founding', uid, members, ...(version > 1 ? { version } : {}) });
   }
 
-  private commitIfSigned(signed: FoundingValue): void {
+  private commitIfSigned(signed: Bootstrap): void {
     const { core } = this;
     const text = canonicalJson(signed);
     const signatures = this.others().filter((kiosk) => this.signatures.get(kiosk) === text).length + 1;
@@ -138,8 +141,8 @@ export class Bootstrapper {
   }
 }
 
-/** The same at every founder, and below the ballot of every campaign. */
-function bootstrapBallot(bootstrap: FoundingValue): Ballot {
+/** Returns the ballot of slot 1. It is the same at every node, and lower than the ballot of any election. */
+function bootstrapBallot(bootstrap: Bootstrap): Ballot {
   const first = bootstrap.members[0]!;
   return { round: 0, priority: 0, kiosk: first.kiosk, incarnation: first.incarnation };
 }

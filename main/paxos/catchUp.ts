@@ -8,10 +8,11 @@ import { HEARTBEAT_MS, type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
- * Learns what is chosen: from the leader's chosen mark for entries accepted in that leader's ballot, and by pages of chosen
- * entries, from any kiosk, for all others.
+ * The learner. An entry that this node accepted from the current leader is known to be chosen once that leader's commit index passes
+ * it. Any other entry is fetched in a page of committed entries, which every node can supply.
  */
 export class CatchUp {
+  /** The page request in flight. There is at most one. */
   private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
   private readonly pace: Pace;
   private checkedAt: Millis = Number.NEGATIVE_INFINITY;
@@ -26,8 +27,8 @@ export class CatchUp {
   }
 
   /**
-   * The leader of `ballot` says that everything up to `chosen` is chosen. Requests the entries that this kiosk lacks or holds in
-   * another ballot.
+   * Advances the commit index towards that of the leader of `ballot`. It stops at the first entry that is missing or was accepted in
+   * another ballot, because a different value may have been chosen there, and requests the rest.
    */
   onCommit(from: Identity, ballot: Ballot, commitIndex: Slot): void {
     const { log } = this.core;
@@ -40,7 +41,7 @@ export class CatchUp {
     if (log.commitIndex < commitIndex) this.requestPage(from.kiosk);
   }
 
-  /** Requests entries from a kiosk that knows more of them, unless an answer is on its way. */
+  /** Requests the entries above the commit index from a peer, unless a response or a snapshot is still expected. */
   requestPage(kiosk: KioskId): void {
     const { request: asked, core } = this;
     if (this.snapshots.busy) return;
@@ -52,6 +53,7 @@ export class CatchUp {
     core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.pace.bytes });
   }
 
+  /** Responds with a page of committed entries, or with `base` if they have been compacted. */
   onRequest(from: Identity, { from: start, bytes }: MessageOf<'log-request'>): void {
     const { log } = this.core;
     if (start > log.commitIndex || start < 1) return;
@@ -63,6 +65,7 @@ export class CatchUp {
     this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.commitIndex, ...this.core.logId });
   }
 
+  /** Journals and commits the entries of a page, and requests the next page or a snapshot if the peer has more. */
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.installing || !this.isOfThisLog(message)) return;
@@ -75,7 +78,7 @@ export class CatchUp {
     const before = core.log.commitIndex;
     for (const { slot, ballot, value } of message.entries) {
       if (slot !== core.log.commitIndex + 1) continue;
-      // The founding of another site. Kiosks of different sites should never link.
+      // This is the log of another cluster. The transport should never have connected the two nodes.
       if (value.kind === 'founding' && value.uid !== core.config.uid) return;
       const stored = core.log.get(slot);
       if (stored === undefined || !sameBallot(stored.ballot, ballot)) {
@@ -84,15 +87,15 @@ export class CatchUp {
       }
       core.log.choose(slot);
     }
-    // A duplicate or late page: the next request is already on its way.
+    // A duplicate or late page must not trigger another request, because one is already in flight.
     if (core.log.commitIndex === before) return;
     this.request = null;
     if (message.chosen > core.log.commitIndex) this.requestPage(from.kiosk);
   }
 
   /**
-   * A recovered site may have two logs with a common beginning, and a new kiosk may be linked to both. It keeps to the log of its
-   * first page; mixing them would make a third.
+   * After a forced recovery there may be two logs with a common prefix, and a new node may be connected to both. It commits itself to
+   * the log that its first page came from, because mixing them would produce a third.
    */
   private isOfThisLog({ generation, recovery }: MessageOf<'log-page'>): boolean {
     const { core } = this;
@@ -101,13 +104,13 @@ export class CatchUp {
     return log.generation === generation && log.recovery === recovery;
   }
 
-  /** How many slots this kiosk is behind the leader; 0 if so few that it can sell meanwhile. */
+  /** How many slots this node is behind the leader. A lag of up to PROPOSE_LAG_SLOTS is normal and counts as 0. */
   get lag(): number {
     const missing = (this.election.servingNeighbour()?.status?.chosen ?? 0) - this.core.log.commitIndex;
     return missing > PROPOSE_LAG_SLOTS ? missing : 0;
   }
 
-  /** Progress in parts of a snapshot or slots of the log; null unless far behind. */
+  /** The progress of catching up, in parts of a snapshot or in slots. It is null unless this node is far behind. */
   get progress(): Progress | null {
     const { lag } = this;
     const { commitIndex } = this.core.log;
@@ -118,7 +121,7 @@ export class CatchUp {
     if (this.request?.kiosk === kiosk) this.request = null;
   }
 
-  /** Once per heartbeat: if this kiosk is behind and made no progress, it asks a peer again. */
+  /** If the commit index has not moved for a heartbeat interval, requests a page from the peer that is furthest ahead. */
   tick(): void {
     const { core } = this;
     if (core.now - this.checkedAt < HEARTBEAT_MS) return;
@@ -130,7 +133,7 @@ export class CatchUp {
       .all()
       .filter(({ status }) => status !== null && status.chosen > core.log.commitIndex)
       .sort((a, b) => b.status!.chosen - a.status!.chosen);
-    // Prefer a peer other than the one that did not answer.
+    // Prefer a peer other than the one that has just failed to respond.
     const best = ahead.find(({ peer }) => peer.kiosk !== this.request?.kiosk) ?? ahead[0];
     if (best !== undefined) this.requestPage(best.peer.kiosk);
   }

@@ -6,21 +6,24 @@ import type { Leadership } from './leadership';
 import { FORWARD_RETRY_MS, JOIN_LAG_SLOTS } from './timing';
 import { type ChangeCommand, type ConfigurationEntry, MEMBERS_MAX, type Member, type RequestId } from './values';
 
-/** Additions that wait at other kiosks reach a new leader within this time. */
+/** By this time a new leader has received the additions that other nodes are still resending. */
 const ADDITIONS_ARRIVE_MS = 2 * FORWARD_RETRY_MS;
 
-/** A new configuration, or commands with their outcome that change no member. */
+/** Either a new configuration, or commands with an `outcome`, which leave the members as they are and go into a batch. */
 type Plan = ConfigurationEntry | readonly ChangeCommand[];
 
-/** The membership commands that wait at the leader. */
+/** What planning needs to know about the other commands at the leader. */
 export interface ChangeQueue {
-  /** Waiting additions of this kiosk. */
+  /** Returns the queued commands that would add this node. */
   pendingAdditions(kiosk: KioskId): readonly ChangeCommand[];
-  /** A cancel of this request is proposed and not yet applied. */
+  /** Reports whether a command that cancels this request is proposed but not yet applied. */
   isBeingCancelled(id: RequestId): boolean;
 }
 
-/** What a leader proposes for a membership command now; null to wait. */
+/**
+ * Decides what the leader proposes for a change command. Returns null if the command has to stay queued, for example until the new node
+ * has caught up. Only one configuration may be pending at a time.
+ */
 export function planChange(
   core: Core,
   election: Election,
@@ -33,7 +36,7 @@ export function planChange(
   const { members } = newest;
   const pending = !core.rules.mayChange(leadership.changePending);
   const withOutcome = (outcome: string): Plan => [{ ...command, outcome }];
-  // The log will repeat the first answer to this id, so the members must not change again.
+  // The application will repeat its first result for this id, so the members must not change a second time.
   if (core.config.hasResult(command)) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ kiosk }) => kiosk === change.kiosk);
@@ -80,7 +83,7 @@ export function planChange(
   }
 }
 
-/** Removing a kiosk that is not a member cancels its waiting additions, wherever they were requested. */
+/** Removing a node that is not a member withdraws its queued additions, whichever nodes they came from. */
 function planWithdrawal(core: Core, leadership: Leadership, waiting: ChangeQueue, command: ChangeCommand): Plan | null {
   const additions = waiting.pendingAdditions(command.change.kiosk);
   if (additions.length === 0 && core.now - leadership.startedAt < ADDITIONS_ARRIVE_MS) return null;
@@ -88,18 +91,21 @@ function planWithdrawal(core: Core, leadership: Leadership, waiting: ChangeQueue
   return [...additions.map((addition) => ({ ...addition, outcome: 'withdrawn' })), { ...command, outcome }];
 }
 
-/** The kiosk as a member, if it is linked and nearly up to date. Otherwise null, so that a dead or slow newcomer never stops sales. */
+/**
+ * Returns the node as a member if it is reachable and has nearly caught up, and otherwise null. A dead or slow new member would count
+ * towards the majority and could stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section 4.2.1).
+ */
 function findReadyNode(core: Core, election: Election, wanted: KioskId): Member | null {
   const neighbour = election.neighbour(wanted);
   if (neighbour?.status == null || !election.reaches(neighbour)) return null;
-  // A kiosk stops at a command that it doesn't know.
+  // A node that is too old would stop at the first command that it does not know.
   if (neighbour.peer.supports < core.config.logVersion()) return null;
   if (neighbour.status.chosen + JOIN_LAG_SLOTS < core.log.commitIndex || neighbour.status.chosen === 0) return null;
   const { kiosk, incarnation, name, host, port, priority } = neighbour.peer;
   return { kiosk, incarnation, name, host, port, priority };
 }
 
-/** Nobody may leave before a majority of the remaining members has the whole history. */
+/** Reports whether a majority of the remaining members has archived the whole history. Until then a removal could lose it. */
 function keepsHistory(core: Core, election: Election, staying: readonly Member[]): boolean {
   const whole = staying.filter((member) => {
     if (sameIdentity(member, core.config.self)) return core.firstSlot === 1;

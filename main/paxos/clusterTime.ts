@@ -3,25 +3,26 @@ import type { Core } from './core';
 import { CLOCK_OFF_MS, type Millis } from './timing';
 import type { Identity } from './values';
 
-/** A linked peer's clock. */
 interface PeerClock {
   readonly peer: Identity;
-  /** What it shows when this kiosk's monotonic clock is at 0, in ms since 1970; null if unknown. */
+  /** Its wall clock minus this node's monotonic clock, or null if that is not known. */
   readonly epoch: number | null;
 }
 
 /**
- * The time that the site agrees on: the median of its members' clocks. With two in the middle the earlier one counts, because a clock
- * that is ahead would end sales too early. The peers' clocks are compared with this kiosk's monotonic clock, so that the result stays
- * right when the clock of this machine jumps.
+ * The time on which the cluster agrees: the median of the members' wall clocks. The leader stamps batches with it.
+ *
+ * With an even number of clocks the earlier middle one is used, because the log's time never goes back and a deadline that passed too
+ * early cannot be undone. Peers' clocks are kept relative to the local monotonic clock, so the result stays correct when the local wall
+ * clock jumps.
  */
 export class ClusterTime {
-  /** The epochs of the other members. */
+  /** The `epoch` of each other member that is connected. */
   private others: readonly number[] = [];
 
   constructor(private readonly core: Core) {}
 
-  /** ms since 1970. This kiosk's own clock, unless it is wrong. */
+  /** The cluster time in milliseconds since 1970. It is the local clock, unless that is more than CLOCK_OFF_MS from the median. */
   get now(): number {
     return Math.round(this.core.config.clock() - this.offMs);
   }
@@ -30,7 +31,7 @@ export class ClusterTime {
     return this.offMs !== 0;
   }
 
-  /** How far this kiosk's clock is ahead of the site's time; 0 if it is right. */
+  /** How far the local clock is ahead of the median, or 0 if it is within CLOCK_OFF_MS. */
   get offMs(): Millis {
     const { core, others } = this;
     if (others.length === 0) return 0;
@@ -40,7 +41,7 @@ export class ClusterTime {
     return Math.abs(off) > CLOCK_OFF_MS ? off : 0;
   }
 
-  /** The peers' clocks were read. */
+  /** Takes the latest readings of the peers' clocks. Only members count. */
   update(peers: Iterable<PeerClock>): void {
     const voters = new Set(this.core.voters.map(voterKey));
     this.others = [...peers].flatMap(({ peer, epoch }) => (epoch !== null && voters.has(voterKey(peer)) ? [epoch] : []));

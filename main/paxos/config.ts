@@ -40,7 +40,7 @@ export interface ReplicaConfig<A extends App = App> {
   /** Returns the version in the last `version` or bootstrap entry that the application has applied. The default is 1. */
   readonly logVersion?: () => number;
 
-  /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. By default there is none. */
+  /** Adds the application's data to the bootstrap entry. The result must be equal at all initial members. */
   readonly completeBootstrap?: (entry: Bootstrap) => A['bootstrap'];
   /**
    * Returns the time, in milliseconds since 1970, at which the application's state changes by itself, or null. If no other batch is

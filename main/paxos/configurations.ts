@@ -3,7 +3,7 @@ import { invariant } from '../../shared/invariant';
 import { ALPHA } from './timing';
 import type { Identity, Member, Value } from './values';
 
-/** A vote belongs to one incarnation of a kiosk: after its data were lost, a kiosk's new votes must not add to its old ones. */
+/** Identifies a voter in a set of votes. It includes the incarnation, so that a node that has lost its disk cannot vote twice. */
 export type VoterKey = string;
 
 export function voterKey({ kiosk, incarnation }: Identity): VoterKey {
@@ -18,36 +18,44 @@ export function isMember(members: readonly Member[], identity: Identity): boolea
   return members.some((member) => sameIdentity(member, identity));
 }
 
-/** Majority size: any two majorities overlap. */
+/** Returns the size of the smallest majority. Any two majorities share a member, which is what makes Paxos safe. */
 export function majoritySize(members: readonly Member[]): number {
   return Math.floor(members.length / 2) + 1;
 }
 
-/** True if the voters include a majority of the members. Other voters and old incarnations count for nothing. */
+/** Reports whether the voters include a majority of the members. Non-members and other incarnations do not count. */
 export function isMajority(members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean {
   return members.filter((member) => voters.has(voterKey(member))).length >= majoritySize(members);
 }
 
-/** An entry of the log that sets the members. A replica needs these also below a snapshot. */
+/**
+ * The summary of an entry that sets the members. The application keeps these in its snapshots, because the replica still needs them
+ * after the log is compacted.
+ */
 export interface MembershipEntry {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';
   readonly members: readonly Member[];
-  /** 1 after the founding. Each recovery begins the next one. */
+  /** The bootstrap starts generation 1, and each recovery starts the next. */
   readonly generation: number;
-  /** The time of a recovery, in ms since 1970. */
+  /** The time of a recovery, in milliseconds since 1970. */
   readonly at?: number | undefined;
 }
 
-/** The first slot that the members of this entry decide. */
+/**
+ * Returns the first slot that the members of this entry decide. The delay of ALPHA slots lets a leader have that many in flight and
+ * still know who decides each (Lamport, "Paxos Made Simple", section 3).
+ */
 export function governsFrom({ slot, kind }: Pick<MembershipEntry, 'slot' | 'kind'>): Slot {
   return kind === 'founding' ? 1 : kind === 'recovery' ? slot + 1 : slot + ALPHA;
 }
 
 /**
- * The membership that an entry sets, or null. A configuration changes nothing while an earlier one is pending: two leaders may each
- * have proposed one, and the next leader has to propose both.
- * @param before the previous membership
+ * Returns the membership that a committed value sets, or null if it sets none.
+ *
+ * A configuration entry has no effect while an earlier one is pending. A single leader never proposes that, but two leaders may each
+ * have proposed one, and their successor has to propose both again.
+ * @param before the newest configuration below `slot`
  */
 export function toMembershipEntry(
   slot: Slot,
@@ -70,25 +78,28 @@ export function toMembershipEntry(
   }
 }
 
-/** Identifies a log. */
+/**
+ * Identifies a log. A forced recovery forks the log, and two nodes may each start the same generation, so the number is not enough.
+ * `recovery` names the recovery by its slot and its node, and is empty in generation 1.
+ */
 export interface LogId {
   readonly generation: number;
   readonly recovery: string;
 }
 
 export interface Configuration extends LogId {
-  /** The slot that holds it. */
+  /** The slot of the entry that set this configuration. */
   readonly slot: Slot;
   /** The first slot that its members decide. */
   readonly from: Slot;
   readonly members: readonly Member[];
 }
 
-/** The chosen configurations, oldest first. The chosen mark has reached each of them. */
+/** The committed configurations, oldest first. */
 export class Configurations {
   private list: Configuration[] = [];
 
-  /** The configuration that governs a slot; null before the bootstrap. */
+  /** Returns the configuration whose members decide a slot, or null before the bootstrap. */
   governing(slot: Slot): Configuration | null {
     for (let index = this.list.length - 1; index >= 0; index -= 1) {
       const configuration = this.list[index]!;
@@ -101,23 +112,26 @@ export class Configurations {
     return this.list.at(-1) ?? null;
   }
 
-  /** The site's generation; 0 before the bootstrap is known here. */
+  /** The current generation, or 0 while slot 1 is unknown. */
   get generation(): number {
     return this.newest?.generation ?? 0;
   }
 
-  /** Two kiosks may each have begun the same generation. This name tells their logs apart. */
+  /** See `LogId`. */
   get recovery(): string {
     return this.newest?.recovery ?? '';
   }
 
-  /** Every configuration that governs the slot or one after it. */
+  /** Returns every configuration that governs this slot or a later one. */
   governingFrom(slot: Slot): readonly Configuration[] {
     const first = this.governing(slot);
     return this.list.filter((configuration) => configuration === first || configuration.from > slot);
   }
 
-  /** Adds the configuration of an entry that the chosen mark has reached. */
+  /**
+   * Adds the configuration of an entry that has just been committed.
+   * @throws InvariantError if the entry is out of order, or overlaps a pending configuration
+   */
   add({ slot, kind, members, generation }: MembershipEntry): void {
     const before = this.newest;
     const from = governsFrom({ slot, kind });
@@ -129,7 +143,7 @@ export class Configurations {
     invariant(before !== null && before.slot < slot, `a ${kind} in slot ${slot} before the bootstrap, or out of turn`);
     if (kind === 'recovery') {
       invariant(generation === before.generation + 1, `slot ${slot} begins generation ${generation} after ${before.generation}`);
-      // A pending configuration is void: its members are lost.
+      // A pending configuration is dropped, because its members are lost.
       this.list = this.list.filter((configuration) => configuration.from <= slot);
       this.list.push({ slot, from, members, generation, recovery: `${slot}.${members.map(voterKey).join()}` });
       return;
@@ -138,15 +152,15 @@ export class Configurations {
     this.list.push({ slot, from, members, generation, recovery: before.recovery });
   }
 
-  /** Replaces everything with a snapshot's configurations. */
+  /** Replaces all configurations with those of a snapshot. */
   replace(entries: readonly MembershipEntry[]): void {
     this.list = [];
     for (const entry of entries) this.add(entry);
   }
 
   /**
-   * The slot from which a former member is excluded from the site, in any incarnation; null if it is not. A stolen kiosk still has
-   * its certificate after its data were deleted.
+   * Returns the slot from which no incarnation of this former member is a member, or null if one still is or none ever was. The
+   * transport can use it to refuse a removed node, which keeps its credentials even if its disk is wiped.
    */
   fencedFrom(kiosk: KioskId): Slot | null {
     const has = ({ members }: Configuration) => members.some((member) => member.kiosk === kiosk);
@@ -155,7 +169,7 @@ export class Configurations {
     return this.list[last + 1]!.from;
   }
 
-  /** The slot from which this incarnation is no longer a member; null if it is one, or never was. */
+  /** Returns the slot from which this incarnation is no longer a member, or null if it still is or never was. */
   removedFrom(identity: Identity): Slot | null {
     const last = this.list.findLastIndex((configuration) => isMember(configuration.members, identity));
     if (last === -1 || last === this.list.length - 1) return null;

@@ -10,38 +10,44 @@ import type { Rules } from './rules';
 import { type Millis, SLOW_DISK_MS } from './timing';
 import type { Bootstrap, Command, Member, RequestId } from './values';
 
-/** State shared by the parts of a replica. `promised` never falls, in memory or on disk; applied <= log.chosen. */
+/**
+ * The state that the components of a replica share. Invariants: `promised` never decreases, in memory or on disk, and `applied` <=
+ * `log.commitIndex`.
+ */
 export class Core {
-  /** Collects what has to be done: records to write and messages to send. */
   readonly out = new Outbox();
   readonly log: Log;
-  /** Time of the current input. */
+  /** The monotonic time of the current step. */
   now: Millis = 0;
-  /** The application has applied the log up to here. */
+  /** The last slot that the application has reported as applied. */
   applied: Slot = 0;
+  /** The bootstrap entry that this incarnation has signed, if any. */
   signed: Bootstrap | null;
-  /** This kiosk is shutting down: it must not lead again. */
+  /** Set when the node is shutting down. It then takes no new commands as leader, and starts no election. */
   leaving = false;
-  /** The site has another log, which may be the right one. */
+  /** Set by the `suspend` input. */
   suspendedByApp = false;
-  /** Members whose state differs, while it is unclear who is right. */
+  /** The members whose state differs from this node's, while neither side has a majority. */
   disputedBy: readonly KioskId[] = [];
-  /** The journal says that everything up to here is chosen and held. */
+  /** The highest commit index that has a journal record of its own, or is covered by a snapshot. */
   savedCommitIndex: Slot;
-  /** Unanswered commands of this kiosk's clients that have left the kiosk; kept over a restart. */
+  /** The commands of local clients that may take effect but have no known outcome. They survive a restart. */
   readonly pending: Map<RequestId, Command>;
-  /** Sales that this kiosk proposed as leader and never answered, because it lost its majority first. */
+  /**
+   * The requests that were uncommitted when this node lost its majority as leader, or when it restarted. It has told no client that
+   * they succeeded; see `recovery.ts`.
+   */
   readonly unacknowledged: Set<RequestId>;
   readonly peers: PeerMemory;
-  /** This kiosk has the history from this slot on; 1 means all of it. */
+  /** The first slot of the history that the application has archived. */
   firstSlot: Slot = 1;
-  /** A snapshot is replacing the log: nothing may be chosen meanwhile. */
+  /** Set while a snapshot is being installed. The commit index must not move meanwhile, or it could pass the snapshot. */
   installing = false;
-  /** The log of the first page that this kiosk got; null before that. */
+  /** The log that this node has committed itself to learning; see `follow`. */
   private followed: LogId | null;
-  /** What was on disk when this run began. */
+  /** The promise and the last slot that were on disk when this run started. */
   readonly atStartup: { readonly ballot: Ballot; readonly slot: Slot };
-  /** Highest slot that this run has voted in. */
+  /** The highest slot in which this run has voted. */
   lastVoted: Slot = 0;
   private highestPromise: Ballot;
   private highestRound: number;
@@ -72,18 +78,19 @@ export class Core {
     return this.out.write(record, this.now);
   }
 
-  /** Promises a ballot. The promise is durable before any message tells of it. */
+  /** Promises a ballot and journals the promise. A message that reveals it must be sent with `sendAfterWrites`. */
   promise(ballot: Ballot): void {
     this.raisePromise(ballot);
     this.write({ t: 'promise', ballot });
   }
 
-  /** The promise that an acceptance of this ballot implies. */
+  /** Raises the promise in memory only. The caller must have journaled a record that implies it. */
   raisePromise(ballot: Ballot): void {
     if (compareBallots(ballot, this.highestPromise) > 0) this.highestPromise = ballot;
     this.observeRound(ballot);
   }
 
+  /** Notes a ballot that is in use, so that this node's next ballot will be higher. */
   observeRound(ballot: Ballot): void {
     if (ballot.round > this.highestRound) this.highestRound = ballot.round;
   }
@@ -93,40 +100,40 @@ export class Core {
     return { round: this.rules.nextRound(this.highestRound), priority, kiosk, incarnation };
   }
 
-  /** Slot 1 is known here. Nobody votes before that. */
+  /** Whether this node knows slot 1. It does not vote before that. */
   get bootstrapped(): boolean {
     return this.log.commitIndex > 0;
   }
 
-  /** The log that this kiosk has. Generation 0 means none. */
+  /** The log that this node has, or generation 0 if it has none. */
   get logId(): LogId {
     return this.bootstrapped ? this.learnedLog : { generation: 0, recovery: '' };
   }
 
-  /** The log that this kiosk learns. It may not have reached the recovery that began it. */
+  /** The log that this node is learning. It may not yet have reached the recovery entry that started it. */
   get learnedLog(): LogId {
     const { generation, recovery } = this.log.configurations;
     return this.followed !== null && this.followed.generation > generation ? this.followed : { generation, recovery };
   }
 
-  /** From now on learns only from this log, also after a restart. */
+  /** Commits this node to learning only from this log, even after a restart. */
   follow({ generation, recovery }: LogId): void {
     if (this.followed?.generation === generation && this.followed.recovery === recovery) return;
     this.followed = { generation, recovery };
     this.write({ t: 'follow', generation, recovery });
   }
 
-  /** This kiosk's log may be wrong: it doesn't vote, and sends nobody its entries. */
+  /** Whether this node's log or state may be wrong. It then neither votes nor sends entries to others. */
   get suspended(): boolean {
     return this.suspendedByApp || this.disputedBy.length > 0;
   }
 
-  /** The members that decide a slot; none before the founding. */
+  /** Returns the members that decide a slot. There are none before the bootstrap. */
   electorate(slot: Slot): readonly Member[] {
     return this.rules.electorate(this.log.configurations, slot) ?? [];
   }
 
-  /** The members that decide the next open slot. */
+  /** The members that decide the first uncommitted slot. */
   get voters(): readonly Member[] {
     return this.electorate(this.log.commitIndex + 1);
   }
@@ -135,12 +142,12 @@ export class Core {
     return isMember(this.voters, this.config.self);
   }
 
-  /** The disk is too slow for a leader. */
+  /** Whether a write has waited so long that another node should lead. */
   get hasSlowDisk(): boolean {
     return this.out.diskDelayMs(this.now) > SLOW_DISK_MS;
   }
 
-  /** This incarnation was a member and no longer is. */
+  /** Whether this incarnation was a member and no longer is. */
   get removed(): boolean {
     return this.removedFrom !== null;
   }
@@ -149,7 +156,7 @@ export class Core {
     return this.bootstrapped && !this.isVoter ? this.log.configurations.removedFrom(this.config.self) : null;
   }
 
-  /** The newest configuration has this kiosk in another incarnation: it lost its data, and does not vote. */
+  /** Whether the newest configuration names another incarnation of this node. It cannot vote until it is readmitted. */
   get lostData(): boolean {
     const { kiosk, incarnation } = this.config.self;
     const members = this.log.configurations.newest?.members ?? [];

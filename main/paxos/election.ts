@@ -27,60 +27,63 @@ import {
 } from './timing';
 import type { Identity, Member } from './values';
 
-/** A linked peer. */
+/** What this node knows about a connected peer. */
 export interface Neighbour {
   readonly peer: Peer;
+  /** Its latest status, or null before its first heartbeat. */
   status: PeerStatus | null;
-  /** When the newest round that it answered began. At that time the link worked both ways. */
+  /** The start of the newest round that it responded to. The link is known to have worked in both directions since then. */
   reachedAt: Millis;
-  /** How often it got more time since then, because this kiosk itself had stalled. */
+  /** How often its timeout has been extended since its last response, because this node itself had stalled. */
   extensions: number;
-  /** When it was last sent a ping. */
   pingedAt: Millis;
-  /** The newest round that it answered. */
+  /** The newest round that it responded to. */
   lastRound: number;
   heardAt: Millis;
-  /** Outlives the link. */
+  /** The estimate of its round-trip time, which is kept when the link is reopened. */
   readonly trip: RoundTrip;
-  /** What its clock showed when this kiosk's monotonic clock was at 0; null before its first answer. */
+  /** Its wall clock minus this node's monotonic clock, or null before its first response. */
   epoch: number | null;
-  /** Its highest promise, as told in its answer to this round. */
+  /** The promise that it reported in its newest response. Reads are confirmed with this. */
   confirmed: { readonly round: number; readonly promised: Ballot } | null;
 }
 
-/** This kiosk's own leadership, as the election sees it. */
+/** The part of this node's status that depends on its leadership. `PeerStatus` describes the fields. */
 export interface Claim {
-  /** Leads or campaigns in the promised ballot. */
   readonly claims: boolean;
   readonly serves: boolean;
 }
 
 /**
- * Elects a leader by quorum connectivity, after ballot leader election in Omni-Paxos (Ng, Haridi, Carbone, EuroSys 23, section 5).
- * Heartbeat rounds tell each kiosk which peers it reaches both ways. A kiosk takes over only if it reaches a majority and no kiosk
- * that it reaches is content with a leader. Timing affects only who leads; safety rests on ballots.
+ * The failure detector, which also decides when to campaign. It follows ballot leader election in Ng, Haridi and Carbone, "Omni-Paxos"
+ * (EuroSys 2023), section 5.
+ *
+ * Heartbeat rounds tell each node which peers it reaches in both directions. A node campaigns only if it reaches a majority and none of
+ * the peers that it reaches has a healthy leader. As with PreVote in Raft, a node with a bad link therefore cannot depose a working
+ * leader. Timing decides only who leads; safety depends on ballots alone.
  */
 export class Election {
   private readonly neighbours = new Map<KioskId, Neighbour>();
   private readonly trips = new Map<KioskId, RoundTrip>();
+  /** The recent rounds, each with its start time and the value of `stalledMs` at that time. */
   private readonly rounds = new Map<number, { readonly at: Millis; readonly stalledMs: Millis }>();
   private round: number;
   private roundAt: Millis = Number.NEGATIVE_INFINITY;
   private tickAt: Millis = Number.POSITIVE_INFINITY;
-  /** Total time that this kiosk has stalled. It is subtracted from round trips. */
+  /** The total time for which this node has stalled. Stalls are subtracted from round-trip times. */
   private stalledMs: Millis = 0;
-  /** When somebody last used the site, here or elsewhere. */
+  /** The time of the last activity at any node. */
   private activeAt: Millis | null = null;
-  /** Failed campaigns in a row, and the earliest time for the next one. */
+  /** The number of consecutive failed campaigns, and the earliest time for the next one. */
   private failures = 0;
   private notBefore: Millis = Number.NEGATIVE_INFINITY;
-  /** The first round begun since this kiosk became discontent. */
+  /** The first round since this node lost its leader. Only responses from that round on can justify a campaign. */
   private leaderlessRound = 0;
   private leaderlessSince: Millis | null = null;
-  /** Cached result of `majority`: for which voters, and until when it holds if nothing is heard. */
+  /** The last result of `reachesMajority`, with the voters and the time until which it is valid. */
   private cachedMajority: { readonly is: boolean; readonly voters: readonly Member[]; readonly until: Millis } | null = null;
   readonly time: ClusterTime;
-  /** Newest state hash at a multiple of HASH_INTERVAL. */
+  /** The state hash that heartbeats carry. */
   hash: PeerStatus['hash'];
 
   constructor(
@@ -94,7 +97,7 @@ export class Election {
   onConnected(peer: Peer): void {
     const trip = this.trips.get(peer.kiosk) ?? new RoundTrip();
     this.trips.set(peer.kiosk, trip);
-    // What the old link proved does not count for the new one.
+    // Responses over an earlier link say nothing about this one.
     this.neighbours.set(peer.kiosk, {
       peer,
       status: null,
@@ -111,14 +114,17 @@ export class Election {
     this.startRound();
   }
 
-  /** A closed socket usually means a crash, so a round starts at once. */
+  /** A closed link usually means that the peer has crashed, so a round starts at once to speed up the election. */
   onDisconnected(kiosk: KioskId): void {
     if (!this.neighbours.delete(kiosk)) return;
     this.cachedMajority = null;
     this.startRound();
   }
 
-  /** Forgets who was reached: peers have to answer a new round. The clock need not show that the machine slept. */
+  /**
+   * Treats every peer as unreachable until it responds to a new round. The monotonic clock may stop while the machine sleeps, so old
+   * responses would otherwise look recent.
+   */
   resetReachability(): void {
     this.rounds.clear();
     for (const neighbour of this.neighbours.values()) neighbour.reachedAt = Number.NEGATIVE_INFINITY;
@@ -130,7 +136,7 @@ export class Election {
     return this.neighbours.get(kiosk);
   }
 
-  /** The neighbour, if it is linked in this incarnation. */
+  /** Returns the neighbour only if it is connected in this incarnation. */
   linked(identity: Identity): Neighbour | undefined {
     const neighbour = this.neighbours.get(identity.kiosk);
     return neighbour !== undefined && sameIdentity(neighbour.peer, identity) ? neighbour : undefined;
@@ -140,29 +146,32 @@ export class Election {
     return [...this.neighbours.values()];
   }
 
-  /** It has answered a recent round, so the link works both ways. */
+  /** Reports whether the peer has responded to a recent round, which shows that the link works in both directions. */
   reaches(neighbour: Neighbour): boolean {
     return this.core.now <= this.reachedUntil(neighbour);
   }
 
-  /** Nobody has used the site for a while. */
+  /** Whether the cluster has been without activity for so long that heartbeats and ticks have slowed down. */
   get idle(): boolean {
     return this.activeAt !== null && this.core.now - this.activeAt > IDLE_AFTER_MS;
   }
 
-  /** Time between two rounds. */
+  /** The interval between routine rounds. */
   private get heartbeatMs(): Millis {
     return this.idle ? IDLE_HEARTBEAT_MS : HEARTBEAT_MS;
   }
 
-  /** Limits the rounds on their way on a slow network: after a lost packet TCP sends very little until it is acknowledged. */
+  /**
+   * Returns the interval between pings to one peer. It is longer on a slow link, where pings would pile up: after a lost packet, TCP
+   * delivers nothing until the packet has been resent.
+   */
   private heartbeatIntervalMs(neighbour: Neighbour): Millis {
     return Math.max(this.heartbeatMs, neighbour.trip.timeoutMs / ROUNDS_IN_FLIGHT);
   }
 
   /**
-   * Somebody used the site at this time. If it was quiet, heartbeats get fast again, and the peers that were reached have to answer
-   * the next one.
+   * Records activity at the given time. If that ends an idle period, heartbeats return to their normal rate. The peers that were
+   * reachable get one normal timeout to respond, instead of failing the shorter timeout at once.
    */
   onActivity(at: Millis = this.core.now): void {
     const { idle: quiet } = this;
@@ -175,7 +184,7 @@ export class Election {
     this.startRound();
   }
 
-  /** True once it has been silent for too long for a leader. It still counts as reached for a little longer. */
+  /** Reports whether the peer has been silent for too long to be trusted as leader. It counts as reachable for a little longer. */
   private isSuspected(neighbour: Neighbour): boolean {
     return this.core.now - neighbour.reachedAt > this.suspectMs(neighbour);
   }
@@ -192,7 +201,7 @@ export class Election {
     return Math.max(REACH_MS, 2 * neighbour.trip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour));
   }
 
-  /** The time in which a peer almost always answers; without an argument, the slowest linked peer. */
+  /** Returns the time within which a peer almost always responds. Without an argument, it returns that of the slowest peer. */
   responseMs(kiosk?: KioskId): Millis {
     const neighbours = kiosk === undefined ? this.neighbours.values() : [this.neighbours.get(kiosk)];
     let longest = 0;
@@ -200,14 +209,14 @@ export class Election {
     return longest;
   }
 
-  /** The kiosks reached both ways, including this one. */
+  /** Returns the nodes that this one reaches, including itself. */
   reached(): ReadonlySet<VoterKey> {
     const set = new Set<VoterKey>([voterKey(this.core.config.self)]);
     for (const neighbour of this.neighbours.values()) if (this.reaches(neighbour)) set.add(voterKey(neighbour.peer));
     return set;
   }
 
-  /** This kiosk reaches a majority of the members that decide the next slot. */
+  /** Reports whether this node reaches a majority of the members that decide the next slot. */
   reachesMajority(): boolean {
     const { core, cachedMajority } = this;
     if (!core.bootstrapped) return false;
@@ -221,8 +230,8 @@ export class Election {
   }
 
   /**
-   * Content with the leader of the promised ballot. A leader is content if it reaches a majority; another kiosk, if it reaches a
-   * leader that claims the ballot and reaches a majority itself.
+   * Reports whether the promised ballot has a healthy leader or candidate. That is either this node, if it reaches a majority, or a
+   * peer that responds, still claims the ballot, and reports that it reaches a majority.
    */
   hasHealthyLeader(): boolean {
     if (!this.core.bootstrapped) return false;
@@ -231,14 +240,14 @@ export class Election {
     return leader?.status?.connected === true;
   }
 
-  /** The linked neighbour that claims the ballot promised here, unless it has been silent for too long. */
+  /** Returns the peer that owns the promised ballot and still claims it, unless it is suspected to have failed. */
   leaderNeighbour(): Neighbour | null {
     const neighbour = this.linked(this.core.promised);
     if (neighbour === undefined || this.isSuspected(neighbour) || neighbour.status === null) return null;
     return neighbour.status.claims && sameBallot(neighbour.status.promised, this.core.promised) ? neighbour : null;
   }
 
-  /** The reached neighbour that says it serves; with several, the one with the highest ballot. */
+  /** Returns the reachable peer that reports that it serves as leader. If several do, the highest ballot wins. */
   servingNeighbour(): Neighbour | null {
     let best: Neighbour | null = null;
     for (const neighbour of this.neighbours.values()) {
@@ -270,7 +279,10 @@ export class Election {
     };
   }
 
-  /** Begins a heartbeat round and returns its number. Peers that answer it were reached after this moment. */
+  /**
+   * Starts a heartbeat round and returns its number. A response to it proves that the peer was reachable after this moment.
+   * @param isRoutine whether peers on slow links may be skipped
+   */
   startRound(isRoutine = false): number {
     this.round += 1;
     this.roundAt = this.core.now;
@@ -291,7 +303,7 @@ export class Election {
     this.core.out.send(from.kiosk, { t: 'pong', round, status: this.status() });
   }
 
-  /** Returns false if the round is too old: the answer proves nothing about now. */
+  /** Records a response. Returns false if its round is unknown or too old to prove anything. */
   onPong(from: Identity, round: number, status: PeerStatus): boolean {
     const neighbour = this.linked(from);
     const began = this.rounds.get(round);
@@ -310,7 +322,7 @@ export class Election {
     return true;
   }
 
-  /** The kiosks, including this one, whose promise was not above the ballot in this round or a later one. */
+  /** Returns the nodes, including this one, that had promised nothing above `ballot` when they responded to `round` or a later round. */
   confirmingVoters(round: number, ballot: Ballot): ReadonlySet<VoterKey> {
     const voters = new Set<VoterKey>();
     if (compareBallots(this.core.promised, ballot) <= 0) voters.add(voterKey(this.core.config.self));
@@ -322,7 +334,10 @@ export class Election {
     return voters;
   }
 
-  /** A Prepare or Accept shows that the sender claims its ballot. */
+  /**
+   * Records that the sender of a Prepare or an Accept claims the promised ballot, so that this node does not campaign against it while
+   * waiting for its next heartbeat.
+   */
   onClaim(from: Identity): void {
     const neighbour = this.linked(from);
     if (neighbour?.status == null) return;
@@ -339,8 +354,8 @@ export class Election {
   }
 
   /**
-   * After a stall of this kiosk (busy machine, suspended process), gives peers one more round: their answers may wait in its
-   * sockets. Only leadership depends on this, never a vote or a read.
+   * Gives peers one more round after this node has stalled, for example on a busy machine, because their responses may be waiting in
+   * its sockets. This affects only who leads, never a vote or a read.
    */
   private allowForStall(): void {
     const { now } = this.core;
@@ -357,7 +372,7 @@ export class Election {
     }
   }
 
-  /** Whether to start a campaign. Runs after every input; cheap while content. */
+  /** Reports whether this node should campaign now. It runs after every step, and returns early while the leader is healthy. */
   shouldCampaign(): boolean {
     if (!this.core.bootstrapped || this.core.leaving || this.core.suspended || !this.core.isVoter || this.claim().claims) return false;
     if (this.hasHealthyLeader()) {
@@ -378,7 +393,7 @@ export class Election {
       if (neighbour.lastRound >= this.leaderlessRound) answered.push(neighbour);
       else if (!this.isSuspected(neighbour)) waitingFor += 1;
     }
-    // Earlier answers are out of date: wait for this round, but not for dead peers.
+    // Earlier responses may predate the loss of the leader. Wait for this round, but not for suspected peers.
     if (waitingFor > 0 && this.core.now - this.leaderlessSince < Math.max(HEARTBEAT_MS, this.responseMs())) return false;
     const heard = answered.filter((neighbour) => this.reaches(neighbour));
     if (heard.some((neighbour) => neighbour.status?.content === true)) return false;
@@ -387,7 +402,7 @@ export class Election {
     return this.core.now - this.leaderlessSince >= this.rank(heard) * Math.max(DEFER_MS, this.responseMs());
   }
 
-  /** How many of these kiosks could take over and go first: with a right clock, then by priority, then by lower id. */
+  /** Counts the peers that should campaign before this node. A correct clock goes first, then a higher priority, then a lower id. */
   private rank(heard: readonly Neighbour[]): number {
     const { self } = this.core.config;
     const { isWrong } = this.time;
@@ -398,24 +413,25 @@ export class Election {
     }).length;
   }
 
-  /** A campaign began. */
   onCampaignStarted(): void {
     this.leaderlessSince = null;
   }
 
-  /** A campaign failed: the next one waits a random time with a growing limit, so that two candidates do not collide for ever. */
+  /**
+   * Delays the next campaign by a randomized exponential backoff, so that two candidates do not keep pre-empting each other (Lamport,
+   * "Paxos Made Simple", section 2.4).
+   */
   onCampaignFailed(): void {
     const limitMs = Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** this.failures);
     this.failures += 1;
     this.notBefore = this.core.now + limitMs * this.core.config.random();
   }
 
-  /** Tells all peers at once about a change, instead of with the next routine round. */
+  /** Sends this node's status to all peers now, instead of with the next routine round. */
   announce(): void {
     this.startRound();
   }
 
-  /** Heartbeats will carry this state hash. */
   setHash(slot: number, hash: string): void {
     if (slot % HASH_INTERVAL === 0) this.hash = { slot, hash };
   }
@@ -423,12 +439,13 @@ export class Election {
   private updateStatus(from: Identity, status: PeerStatus): void {
     const neighbour = this.linked(from);
     if (neighbour === undefined) return;
-    // Messages may arrive out of order. A lower promise or chosen mark shows an older status.
+    // Messages may be reordered. Neither the promise nor the commit index ever decreases, so a lower one marks an older status.
     const before = neighbour.status;
     if (before !== null && (compareBallots(status.promised, before.promised) < 0 || status.chosen < before.chosen)) return;
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
-    // Subtract the travel time. Otherwise kiosks would tell each other for ever that the site was just used.
+    // Allow for the time in transit. Otherwise each heartbeat would make the last activity look a little more recent, and the cluster
+    // would never become idle.
     this.onActivity(this.core.now - status.quietMs - neighbour.trip.timeoutMs);
     this.core.observeRound(status.promised);
   }

@@ -9,14 +9,15 @@ import type { PromiseState } from './rules';
 import { ALPHA, CAMPAIGN_MS, HAND_OVER_MS, type Millis, RESEND_MS } from './timing';
 import { commandsIn, type Entry, type Identity, type Member, NO_OP, type Value } from './values';
 
-/** Gives the next batch or configuration to propose, or null. */
+/** Supplies new values to the leader. `next` returns null if there is nothing to propose. */
 export interface WorkSource {
   next(): Value | null;
 }
 
+/** An acceptor's promise, which may arrive in several pages. */
 interface ReceivedPromise extends PromiseState {
   readonly identity: Identity;
-  /** Entries below this slot have arrived; Infinity with the last page. */
+  /** All of its entries below this slot have arrived. The last page sets this to Infinity. */
   coveredTo: number;
   complete: boolean;
   commitIndex: Slot;
@@ -27,52 +28,56 @@ interface Proposal {
   readonly value: Value;
 }
 
+/** A slot that is proposed but not yet chosen. */
 interface InFlight {
   readonly value: Value;
   readonly acks: Set<VoterKey>;
+  /** The record of the leader's own acceptance, which counts as a vote once it is on disk. */
   readonly ownLsn: Lsn;
   sentAt: Millis;
 }
 
 /**
- * The proposer of one ballot: phase 1 for all open slots at once, then phase 2 slot by slot (Lamport, "Paxos Made Simple", section
- * 3). It lasts from the start of a campaign until a higher ballot, a lost majority or a hand-over ends it. Each slot needs promises
- * from a majority of the configuration that governs that slot. So a stable leader skips Prepare only while the configuration stays
- * the same.
+ * The proposer for one ballot. It runs phase 1 once for all uncommitted slots, and then only phase 2 for each new slot (Lamport, "Paxos
+ * Made Simple", section 3). The object lives from the start of a campaign until the node steps down.
+ *
+ * A slot may be proposed only with promises from a majority of the configuration that governs that slot. Even a stable leader therefore
+ * runs phase 1 again when the members change.
  */
 export class Leadership {
   readonly startedAt: Millis;
-  /** The last slot to take over from earlier ballots. */
+  /** The last slot in which phase 1 found a value. Gaps below it are filled with no-ops, and new commands go above it. */
   private lastAdoptedSlot: Slot;
   private serving = false;
-  /** The first slot that was not chosen when the campaign began. */
+  /** The first slot that was not committed when the campaign started. */
   private readonly from: Slot;
-  /** The journal record of this kiosk's own promise. */
+  /** The record of this node's own promise. */
   private readonly promiseLsn: Lsn;
   private readonly promises = new Map<VoterKey, ReceivedPromise>();
-  /** Values that earlier ballots may have chosen. They are proposed again. */
+  /** For each slot, the value with the highest ballot among the promises. It may have been chosen, so it must be proposed again. */
   private readonly adopted = new Map<Slot, { ballot: Ballot; value: Value }>();
   private readonly inFlight = new Map<Slot, InFlight>();
   private nextSlot: Slot;
   private prepareAt: Millis;
-  /** Slot of the newest configuration whose members were asked for promises. */
+  /** The slot of the newest configuration whose members have been sent a Prepare. */
   private preparedConfiguration: Slot;
-  /** A majority of these members has promised. */
+  /** The last list of members for which `preparedFor` was true. */
   private preparedMembers: readonly Member[] | null = null;
-  /** Members that durably hold everything below `heldBelow` as chosen. */
+  /** The barrier: the members whose commit index on disk has reached the slot before `barrierSlot`. See `mayPropose`. */
   private readonly barrierAcks = new Set<VoterKey>();
   private barrierSlot: Slot = 0;
   private barrierLsn: Lsn | null = null;
   private barrierSentAt: Millis = Number.NEGATIVE_INFINITY;
-  /** `announceChosen` has looked at the slots up to here. */
+  /** The last slot that `announceCommits` has examined. */
   private scannedTo: Slot;
-  /** The chosen mark last sent to each kiosk, and the kiosks that wait for a newer one. */
+  /** The commit index last sent to each node, and the nodes that are due to be sent a newer one. */
   private readonly announced = new Map<KioskId, Slot>();
   private readonly awaiting = new Set<KioskId>();
-  /** The chosen mark at the last tick. */
   private commitIndexAtTick: Slot = 0;
+  /** The target of a transfer of leadership, and when it was told to campaign. */
   private successor: { readonly kiosk: KioskId; askedAt: Millis | null } | null = null;
 
+  /** Starts the campaign: promises the ballot locally and sends Prepare (phase 1a). */
   constructor(
     private readonly core: Core,
     private readonly election: Election,
@@ -93,66 +98,70 @@ export class Leadership {
     this.sendPrepares();
   }
 
-  /** It has finished phase 1 and accepts new work. */
+  /** Whether phase 1 is complete, so that the leader accepts new commands. */
   get serves(): boolean {
     return this.serving;
   }
 
   /**
-   * All values that it found are chosen, and the members that decide the next slot have promised. If a majority of them then
-   * confirms the ballot, every sale answered so far is below the chosen mark.
+   * Whether every adopted value is committed and the members that decide the next slot have promised. Only then does the commit index
+   * cover everything that earlier leaders committed, so reads must wait for this.
    */
   get isUpToDate(): boolean {
     return this.adopted.size === 0 && this.preparedFor(this.core.voters);
   }
 
-  /** A configuration is proposed or chosen, and not yet in force. */
+  /** Whether a configuration is proposed or committed, but not yet in force. */
   get changePending(): boolean {
     const { newest } = this.core.log.configurations;
     if (newest !== null && this.core.log.commitIndex < newest.from && newest.slot > 1) return true;
-    // Looks at all proposed slots above the chosen mark. One of them may be chosen before a lower slot, and is then no longer in
-    // flight.
+    // It is not enough to look at the slots in flight. A slot that is chosen before a lower one is neither in flight nor committed.
     for (let slot = this.core.log.commitIndex + 1; slot < this.nextSlot; slot += 1) {
       if (this.core.log.get(slot)?.value.kind === 'configuration') return true;
     }
     return false;
   }
 
-  /** Everything proposed is chosen. */
+  /** Whether every proposed slot is chosen. */
   get idle(): boolean {
     return this.inFlight.size === 0;
   }
 
-  /** This request is proposed and not yet applied. */
+  /** Reports whether this request is proposed but not yet applied. */
   isProposing(requestId: string): boolean {
     return this.someProposed((value) => commandsIn(value).some((command) => command.requestId === requestId));
   }
 
-  /** A cancel of this request is proposed and not yet applied. */
+  /** Reports whether a command that cancels this request is proposed but not yet applied. */
   isCancelling(requestId: string): boolean {
     return this.someProposed((value) => commandsIn(value).some((command) => this.core.config.cancels(command) === requestId));
   }
 
-  /** An entry of this kind is proposed and not yet applied. */
+  /** Reports whether a value of this kind is proposed but not yet applied. */
   isProposingKind(kind: Value['kind']): boolean {
     return this.someProposed((value) => value.kind === kind);
   }
 
-  /** Hands leadership to this kiosk once everything proposed is chosen. If it doesn't take over in time, this leader continues. */
+  /**
+   * Starts a transfer of leadership: the leader takes no new commands, and tells the target to campaign once all proposed slots are
+   * committed. If the target does not take over in time, the leader resumes (Ongaro, "Consensus: Bridging Theory and Practice", section
+   * 3.10).
+   */
   handOverTo(kiosk: KioskId): void {
     this.successor = { kiosk, askedAt: null };
   }
 
-  /** Asks a kiosk to start a campaign now. */
+  /** Tells a node to campaign now. */
   sendHandOver(kiosk: KioskId): void {
     this.core.out.send(kiosk, { t: 'hand-over', ballot: this.ballot, chosen: this.core.log.commitIndex });
   }
 
+  /** Collects one page of a promise, adopts its values, and requests the next page if there is one. */
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!sameBallot(message.ballot, this.ballot)) return;
     const voter = voterKey(from);
     const known = this.promises.get(voter) ?? { identity: from, voter, coveredTo: this.from, complete: false, commitIndex: 0 };
-    // A late page of a promise that `onDisconnected` has discarded.
+    // This page would leave a gap. It belongs to a promise that `onDisconnected` has discarded.
     if (message.from > known.coveredTo) return;
     known.commitIndex = Math.max(known.commitIndex, message.chosen);
     known.coveredTo = Math.max(known.coveredTo, message.more ?? Number.POSITIVE_INFINITY);
@@ -167,12 +176,12 @@ export class Leadership {
     for (const slot of message.slots) this.acknowledge(slot, voterKey(from));
   }
 
-  /** Ignores answers to another ballot or to an earlier, lower Hold. */
+  /** Counts an acknowledgement, unless it is for another ballot or an earlier barrier. */
   onBarrierAck(from: Identity, message: MessageOf<'held'>): void {
     if (sameBallot(message.ballot, this.ballot) && message.slot + 1 >= this.barrierSlot) this.barrierAcks.add(voterKey(from));
   }
 
-  /** This kiosk's own votes count once they are durable. */
+  /** Counts those of this node's own votes that have reached the disk. */
   onDurable(): void {
     const self = voterKey(this.core.config.self);
     if (this.ownCounts(this.promiseLsn) && !this.promises.has(self)) {
@@ -188,7 +197,7 @@ export class Leadership {
     if (this.barrierLsn !== null && this.core.out.isDurable(this.barrierLsn)) this.barrierAcks.add(self);
   }
 
-  /** Discards promises that don't count yet: a peer that is gone can't send the missing entries. */
+  /** Discards the peer's promise if it does not count yet, because the peer can no longer send the missing entries. */
   onDisconnected(kiosk: KioskId): void {
     for (const [voter, promise] of this.promises) {
       if (promise.identity.kiosk !== kiosk || voter === voterKey(this.core.config.self)) continue;
@@ -196,18 +205,19 @@ export class Leadership {
     }
   }
 
-  /** Sends a returning peer everything that it may have missed. */
+  /** Sends a peer that has reconnected everything that it may have missed. */
   onConnected(kiosk: KioskId): void {
     const entries = [...this.inFlight].map(([slot, { value }]) => ({ slot, value }));
     this.sendAccepts([kiosk], entries);
     if (this.wantsPromise(kiosk)) this.sendPrepare(kiosk, this.from);
   }
 
+  /** Resends overdue Prepares and Accepts, and schedules the Commits that were delayed. */
   tick(): void {
     const { now } = this.core;
     const resendMs = Math.max(RESEND_MS, this.election.responseMs());
     if (now - this.prepareAt >= resendMs) this.sendPrepares();
-    // Announce what was chosen by the last tick. Under load an Accept has done so already.
+    // Announce what was already committed at the previous tick. Under load, an Accept has carried that news by now.
     for (const { peer } of this.election.all())
       if ((this.announced.get(peer.kiosk) ?? 0) < this.commitIndexAtTick) this.awaiting.add(peer.kiosk);
     this.commitIndexAtTick = this.core.log.commitIndex;
@@ -220,12 +230,12 @@ export class Leadership {
     }
   }
 
-  /** The campaign takes too long and should start again with a higher round. */
+  /** Whether the campaign has taken too long, and should be retried with a higher ballot. */
   get timedOut(): boolean {
     return !this.serving && this.core.now - this.startedAt >= CAMPAIGN_MS + 4 * this.election.responseMs();
   }
 
-  /** Proposes everything possible now. Runs after every input. */
+  /** Phase 2a: proposes as many slots as the window, the promises and the queued work allow. It runs after every step. */
   advance(): void {
     if (!this.core.rules.mayChoose(this.core.installing)) return;
     this.skipChosen();
@@ -257,11 +267,11 @@ export class Leadership {
     const peers = new Set<KioskId>();
     for (const { slot } of proposals) for (const member of this.core.electorate(slot)) peers.add(member.kiosk);
     this.sendAccepts([...peers], proposals);
-    // Accepts carry the chosen mark.
+    // An Accept carries the commit index, so these peers need no Commit.
     for (const kiosk of peers) this.announced.set(kiosk, this.core.log.commitIndex);
   }
 
-  /** Whether the test holds for an entry that is proposed and not yet applied. */
+  /** Reports whether `test` is true for any value that is proposed but not yet applied. */
   private someProposed(test: (value: Value) => boolean): boolean {
     for (let slot = this.core.applied + 1; slot < this.nextSlot; slot += 1) {
       const value = this.core.log.get(slot)?.value;
@@ -298,8 +308,9 @@ export class Leadership {
     return this.core.rules.promiseCounts(promise, this.core.log.commitIndex);
   }
 
+  /** Reports whether a majority of these members has sent a promise that counts. */
   private preparedFor(members: readonly Member[]): boolean {
-    // A promise that counts stays valid: it is never withdrawn, and the log only grows.
+    // The result can be cached, because a promise that counts is never discarded and the commit index only grows.
     if (this.preparedMembers === members) return true;
     const voters = new Set<VoterKey>();
     for (const promise of this.promises.values()) if (this.counts(promise)) voters.add(promise.voter);
@@ -308,7 +319,10 @@ export class Leadership {
     return true;
   }
 
-  /** The leader serves from its first prepared slot on, but first proposes every value that it found. */
+  /**
+   * Called for each slot that has its promises. It extends the range of adopted slots, which are proposed before any new command, and
+   * announces the leader the first time.
+   */
   private startServing(slot: Slot): void {
     for (const found of this.adopted.keys()) if (found >= slot && found > this.lastAdoptedSlot) this.lastAdoptedSlot = found;
     if (this.serving) return;
@@ -316,17 +330,21 @@ export class Leadership {
     this.election.announce();
   }
 
+  /** Returns the value for a slot: an adopted value or a no-op in its place, else new work, else null. */
   private valueFor(slot: Slot, configuration: Configuration): Value | null {
     if (slot <= this.lastAdoptedSlot) return this.core.rules.valueToRepropose(this.adopted.get(slot)?.value, NO_OP);
     const fresh = this.core.leaving || this.successor !== null || this.isPipelineFull(slot) ? null : this.work.next();
     if (fresh !== null) return fresh;
-    // A chosen configuration comes into force without traffic: no-ops fill the slots before it, and its first slot.
+    // A new configuration must come into force even if there are no commands, so no-ops fill the slots up to and including its first.
     const { newest } = this.core.log.configurations;
     const changing = newest !== null && newest.slot > 1 && slot <= newest.from && this.core.log.commitIndex < newest.from;
     return changing && configuration.from <= slot ? NO_OP : null;
   }
 
-  /** Enough batches are in flight: new commands share the next one. More slots would cost messages and wait for the same disks. */
+  /**
+   * Reports whether new commands should wait and share a later batch. More slots in flight would cost more messages, and would still
+   * wait for the same disks.
+   */
   private isPipelineFull(slot: Slot): boolean {
     return slot - 1 - Math.max(this.core.log.commitIndex, this.lastAdoptedSlot) >= this.core.config.batchesInFlight;
   }
@@ -341,6 +359,7 @@ export class Leadership {
     if (value.kind === 'configuration') core.out.markInFlight(value.command.requestId);
   }
 
+  /** Counts a vote. The slot is chosen once a majority of its own configuration has voted for it in this ballot. */
   private acknowledge(slot: Slot, voter: VoterKey): void {
     const flight = this.inFlight.get(slot);
     if (flight === undefined) return;
@@ -357,8 +376,8 @@ export class Leadership {
   }
 
   /**
-   * Whether the slots of this configuration may be proposed: its first slot waits until a majority of the new members holds
-   * everything before it.
+   * Reports whether slots of this configuration may be proposed. Its first slot waits at a barrier until a majority of the new members
+   * has all earlier slots on disk as committed. From then on, the old members can be switched off without losing anything.
    */
   private mayPropose(configuration: Configuration): boolean {
     if (configuration.slot === 1 || this.core.log.commitIndex >= configuration.from) return true;
@@ -370,13 +389,17 @@ export class Leadership {
     return this.barrierSlot === configuration.from && this.core.rules.quorum(configuration.members, this.barrierAcks);
   }
 
-  /** This leader is not a member from the next slot on, and the new members hold the log: it hands over. */
+  /** Whether this leader has been removed and has finished its part: the new members have passed the barrier, so it can hand over. */
   get removed(): boolean {
     const configuration = this.core.log.configurations.governing(this.core.log.commitIndex + 1);
     if (configuration === null || isMember(configuration.members, this.core.config.self)) return false;
     return this.isBarrierComplete(configuration) || this.core.log.commitIndex >= configuration.from;
   }
 
+  /**
+   * Starts the barrier once the last slot of the old configuration is committed, and resends it to the members that have not
+   * acknowledged it.
+   */
   private advanceBarrier(): void {
     const { commitIndex, configurations } = this.core.log;
     const { newest } = configurations;
@@ -395,7 +418,7 @@ export class Leadership {
     }
   }
 
-  /** Asks the members of a newly chosen configuration for promises, long before its first slot. */
+  /** Sends Prepare to the members of a newly committed configuration, so that their promises are there before its first slot. */
   private prepareNewMembers(): void {
     const newest = this.core.log.configurations.newest?.slot ?? 0;
     if (newest === this.preparedConfiguration) return;
@@ -416,7 +439,7 @@ export class Leadership {
     }
   }
 
-  /** A linked member that decides an open slot, and whose promise does not count yet. */
+  /** Reports whether the node is a connected member for some uncommitted slot, and has no promise that counts yet. */
   private wantsPromise(kiosk: KioskId): boolean {
     const neighbour = this.election.neighbour(kiosk);
     if (neighbour === undefined) return false;
@@ -427,10 +450,12 @@ export class Leadership {
   }
 
   private sendPrepare(kiosk: KioskId, from: Slot): void {
-    // Only after this kiosk's own promise is durable: a ballot round must never be used twice.
+    // Prepare waits until this node's own promise is on disk. Otherwise it could crash, reuse the ballot, and propose a second value in
+    // it.
     this.core.out.sendAfter(this.promiseLsn, kiosk, { t: 'prepare', ballot: this.ballot, from });
   }
 
+  /** Sends the proposals to those of the nodes that are connected, split into messages of about `pageBytes`. */
   private sendAccepts(kiosks: readonly KioskId[], entries: readonly Proposal[]): void {
     if (entries.length === 0) return;
     const pages: Proposal[][] = [[]];
@@ -451,7 +476,7 @@ export class Leadership {
     }
   }
 
-  /** Sends a kiosk the chosen mark, if it is new to it. */
+  /** Sends a node the commit index, unless it has already been sent. */
   announceTo(kiosk: KioskId): void {
     const { commitIndex } = this.core.log;
     if (!this.serving || (this.announced.get(kiosk) ?? 0) >= commitIndex) return;
@@ -460,15 +485,14 @@ export class Leadership {
   }
 
   /**
-   * Sends the new chosen mark to linked kiosks, members or not. A kiosk whose client waits for a sale hears of it at once, the
-   * others by the next Accept or at a later tick. A message to everyone for each slot would double the traffic of a quiet site.
+   * Sends the new commit index to the nodes that need it at once, whether or not they are members. The others get it with the next
+   * Accept or from `tick`. A Commit to every node for every slot would double the traffic of a lightly loaded cluster.
    */
   private announceCommits(): void {
     const { log } = this.core;
     for (; this.scannedTo < log.commitIndex; this.scannedTo += 1) {
       const value = log.get(this.scannedTo + 1)?.value;
       if (value === undefined || value.kind === 'no-op') continue;
-      // Everybody hears of cancels, voids and changes at once: a client may repeat the sale at any kiosk.
       const recipients =
         value.kind === 'batch' && value.commands.every(this.core.config.notifiesOriginOnly)
           ? value.commands
@@ -484,7 +508,7 @@ export class Leadership {
     if (this.election.linked(member) !== undefined) this.core.out.send(member.kiosk, message);
   }
 
-  /** True if this ballot ends the leadership. */
+  /** Reports whether `ballot` is higher than this leader's. */
   isBelow(ballot: Ballot): boolean {
     return compareBallots(this.ballot, ballot) < 0;
   }

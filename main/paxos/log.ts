@@ -4,27 +4,29 @@ import { invariant } from '../../shared/invariant';
 import { Configurations, type MembershipEntry, toMembershipEntry } from './configurations';
 import type { Entry, Value } from './values';
 
-/** An accepted or chosen value, with its ballot. */
+/** An accepted or learned value, with its ballot. */
 interface StoredEntry {
   readonly ballot: Ballot;
   readonly value: Value;
 }
 
-/** A log that begins with a snapshot: everything up to `slot` is chosen and applied, and not held here. */
+/** Where a compacted log begins. All slots up to `slot` are committed, and exist only in a snapshot. */
 export interface LogStart {
   readonly slot: Slot;
   readonly memberships: readonly MembershipEntry[];
 }
 
 /**
- * The log of this kiosk: per slot the accepted (ballot, value), and which slots are known to be chosen. Invariant: base <= chosen;
- * every slot in (base, chosen] is held and chosen; a chosen value never changes.
+ * The log in memory: the accepted ballot and value of each slot, and which slots are known to be chosen. Unlike in Raft, there may be
+ * gaps above the commit index, and slots may be chosen out of order.
+ *
+ * Invariants: base <= commitIndex <= last; every slot in (base, commitIndex] has an entry; a chosen value never changes.
  */
 export class Log {
   readonly configurations = new Configurations();
-  /** The slots above `dropped`; undefined where nothing is held. */
+  /** The entry of slot s is at index s - base - 1. The array is sparse. */
   private entries: (StoredEntry | undefined)[] = [];
-  /** Slots that were chosen before one below them. */
+  /** The chosen slots above the commit index. */
   private readonly chosenBeyond = new Set<Slot>();
   private compacted: Slot = 0;
   private committed: Slot = 0;
@@ -34,17 +36,17 @@ export class Log {
     if (start !== null) this.install(start);
   }
 
-  /** Entries up to here are only in a snapshot. */
+  /** The last slot that has been compacted into a snapshot. */
   get base(): Slot {
     return this.compacted;
   }
 
-  /** The chosen mark: everything up to here is chosen. Never falls. */
+  /** The highest slot such that it and all slots below it are chosen. It never decreases. */
   get commitIndex(): Slot {
     return this.committed;
   }
 
-  /** The highest slot that is held here or in the snapshot. */
+  /** The highest slot that has an entry or is covered by the snapshot. */
   get last(): Slot {
     return this.highest;
   }
@@ -58,7 +60,10 @@ export class Log {
     return slot <= this.committed || this.chosenBeyond.has(slot);
   }
 
-  /** Stores an accepted or learned entry. */
+  /**
+   * Stores an accepted or learned entry. A slot that is compacted or chosen stays as it is.
+   * @throws InvariantError if the value differs from the chosen one, or from another one of the same ballot
+   */
   put(slot: Slot, ballot: Ballot, value: Value): void {
     if (slot <= this.compacted) return;
     const stored = this.get(slot);
@@ -70,7 +75,10 @@ export class Log {
     if (slot > this.highest) this.highest = slot;
   }
 
-  /** Marks a held slot as chosen, and advances the chosen mark as far as possible. */
+  /**
+   * Marks a slot as chosen, and advances the commit index as far as possible.
+   * @throws InvariantError if the slot has no entry
+   */
   choose(slot: Slot): void {
     if (this.isChosen(slot)) return;
     invariant(this.get(slot) !== undefined, `slot ${slot} is called chosen, but nothing is held there`);
@@ -85,13 +93,19 @@ export class Log {
     } while (this.chosenBeyond.delete(this.committed + 1));
   }
 
-  /** Drops entries up to a slot. A snapshot at or above it must be durable. */
+  /**
+   * Discards the entries up to `slot`. A snapshot that covers them must be on disk.
+   * @throws InvariantError if the slot is not committed
+   */
   compact(slot: Slot): void {
     invariant(slot <= this.committed, `slot ${slot} is dropped and not yet chosen`);
     if (slot > this.compacted) this.drop(slot);
   }
 
-  /** Replaces everything up to a snapshot's slot. */
+  /**
+   * Makes the log begin at a snapshot. Entries above it are kept, because they are votes.
+   * @throws InvariantError unless the snapshot is above the commit index
+   */
   install({ slot, memberships }: LogStart): void {
     invariant(slot > this.committed, `a snapshot of slot ${slot} is installed over slot ${this.committed}`);
     this.drop(slot);
@@ -103,12 +117,12 @@ export class Log {
   }
 
   private drop(slot: Slot): void {
-    // Copies only what is kept: a kiosk that is far behind may hold an entry after millions of empty slots.
+    // `slice` skips holes, which matters because a node that is far behind may have an entry after millions of empty slots.
     this.entries = this.entries.slice(slot - this.compacted);
     this.compacted = slot;
   }
 
-  /** The held entries in [from, to]. */
+  /** Yields the entries in [from, to], skipping gaps. */
   *range(from: Slot, to: Slot): Generator<Entry> {
     for (let slot = from; slot <= to; slot += 1) {
       const stored = this.get(slot);
@@ -117,7 +131,7 @@ export class Log {
   }
 }
 
-/** Compares contents; the order of keys does not matter. */
+/** Reports whether two values are deeply equal, regardless of the order of their keys. */
 export function sameValue(a: Value, b: Value): boolean {
   return a === b || canonicalJson(a) === canonicalJson(b);
 }

@@ -14,10 +14,10 @@ it.each<[string, (out: Outbox) => void, object]>([
     { messages: [{ to: 2, message: { t: 'read', id: 'r', hops: 0 }, after: 0 }] },
   ],
   ['a confirmed read', (out) => out.readReady('r', 3), { reads: [{ id: 'r', index: 3 }] }],
-  ['a departure', (out) => out.markInFlight('b'), { inFlight: ['b'] }],
+  ['a command in flight', (out) => out.markInFlight('b'), { inFlight: ['b'] }],
   ['a snapshot', (out) => out.install(SNAPSHOT), { install: SNAPSHOT }],
-  ['what was forgotten', (out) => out.reportAmnesia(AMNESIA), { amnesia: AMNESIA }],
-  ['another state', (out) => out.reportDivergence({ slot: 64, hash: 'own' }), { divergence: { slot: 64, hash: 'own' } }],
+  ['amnesia', (out) => out.reportAmnesia(AMNESIA), { amnesia: AMNESIA }],
+  ['a divergence', (out) => out.reportDivergence({ slot: 64, hash: 'own' }), { divergence: { slot: 64, hash: 'own' } }],
 ])('%s is handed out though there is nothing else', (_, fill, expected) => {
   const nothing = { writes: [], messages: [], committed: [], reads: [], inFlight: [], install: null, amnesia: null, divergence: null };
   const out = new Outbox();

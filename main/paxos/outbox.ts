@@ -5,7 +5,7 @@ import type { Message } from './messages';
 import type { Millis } from './timing';
 import type { RequestId, Snapshot } from './values';
 
-/** Collects what the engine has to do until it takes it. */
+/** Collects the output of a replica until the driver takes it, and tracks which journal records are on disk. */
 export class Outbox {
   private writes: WriteRequest[] = [];
   private deferred: JournalRecord[] = [];
@@ -15,12 +15,15 @@ export class Outbox {
   private snapshot: Snapshot | null = null;
   private amnesia: Amnesia | null = null;
   private divergence: StateHash | null = null;
-  /** The writes that are not durable yet. Those of one moment share an item, which has the last record. */
+  /**
+   * The times of the writes that are not yet on disk, oldest first. Writes made at the same time share one item, which has the last
+   * LSN.
+   */
   private readonly unsynced: { lsn: Lsn; readonly at: Millis }[] = [];
   private last: Lsn = 0;
   private durableTo: Lsn = 0;
 
-  /** The newest record. */
+  /** The LSN of the newest record. */
   get lastLsn(): Lsn {
     return this.last;
   }
@@ -35,18 +38,17 @@ export class Outbox {
     while (this.unsynced.length > 0 && this.unsynced[0]!.lsn <= lsn) this.unsynced.shift();
   }
 
-  /** How long the oldest unfinished write has waited for the disk. */
+  /** Returns how long the oldest unsynced record has been waiting, or 0 if there is none. */
   diskDelayMs(now: Millis): Millis {
     const [oldest] = this.unsynced;
     return oldest === undefined ? 0 : now - oldest.at;
   }
 
-  /** Writes a record together with the next one, or at the next tick, to save a sync. No message may depend on it. */
+  /** Defers a record until the next write or the next tick, which saves a sync. No message may depend on it. */
   writeLater(record: JournalRecord): void {
     this.deferred.push(record);
   }
 
-  /** Runs at every tick. */
   writeDeferred(now: Millis): void {
     const records = this.deferred;
     this.deferred = [];
@@ -63,17 +65,17 @@ export class Outbox {
     return this.last;
   }
 
-  /** Sends at once: Accepts, heartbeats, chosen entries, requests. */
+  /** Sends a message without waiting for the disk. It must not be a vote. */
   send(to: KioskId, message: Message): void {
     this.messages.push({ to, message, after: 0 });
   }
 
-  /** Sends once everything written so far is durable: the message is a vote. */
+  /** Sends a message once all records written so far are on disk. Votes are sent this way. */
   sendAfterWrites(to: KioskId, message: Message): void {
     this.messages.push({ to, message, after: this.last });
   }
 
-  /** Sends once everything up to this record is durable. */
+  /** Sends a message once all records up to `lsn` are on disk. */
   sendAfter(lsn: Lsn, to: KioskId, message: Message): void {
     this.messages.push({ to, message, after: lsn });
   }
@@ -98,6 +100,7 @@ export class Outbox {
     this.divergence ??= own;
   }
 
+  /** Returns the collected output and clears it. Faults are not cleared, so that a driver cannot miss one. */
   take(committed: Ready['committed']): Ready {
     const ready: Ready = {
       writes: this.writes,

@@ -1,8 +1,8 @@
 import { CHUNK_BYTES, CHUNK_MS, type Millis } from './timing';
 
 /**
- * How many bytes to fetch at a time: about what the network transfers within PIECE_MS. Heartbeats and votes on the same link then
- * wait no longer than that.
+ * Flow control for bulk transfers. It adapts the size of a request to what the link carries in about CHUNK_MS, so that heartbeats and
+ * votes on the same link are not delayed for longer than that.
  */
 export class Pace {
   private size = CHUNK_BYTES;
@@ -10,12 +10,15 @@ export class Pace {
 
   constructor(private readonly maxBytes: number) {}
 
-  /** Bytes to ask for. */
+  /** The number of bytes to request next. */
   get bytes(): number {
     return this.size;
   }
 
-  /** The requested data arrived after `ms`. @param usualMs how long a small answer may take */
+  /**
+   * Records that a response arrived `ms` after its request.
+   * @param usualMs how long a small response may take on this link
+   */
   onArrival(ms: Millis, usualMs: Millis): void {
     this.failures = 0;
     const transferMs = ms - usualMs;
@@ -23,12 +26,12 @@ export class Pace {
     else if (transferMs > CHUNK_MS) this.size = Math.max(CHUNK_BYTES, this.size / 2);
   }
 
-  /** Whether an answer is overdue. The limit doubles after each missing answer. */
+  /** Reports whether a request that was sent `ms` ago is overdue. The limit doubles with each consecutive timeout. */
   isLate(ms: Millis, usualMs: Millis): boolean {
     return ms >= usualMs + 2 * CHUNK_MS * 2 ** this.failures;
   }
 
-  /** The answer did not arrive in time. */
+  /** Records a timeout, and falls back to the smallest size. */
   onTimeout(): void {
     this.failures = Math.min(5, this.failures + 1);
     this.size = CHUNK_BYTES;

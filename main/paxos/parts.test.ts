@@ -159,7 +159,7 @@ describe('configurations', () => {
 });
 
 describe('the log', () => {
-  it('advances the chosen mark only without gaps', () => {
+  it('advances the commit index only without gaps', () => {
     const log = new Log();
     log.put(1, ballot(1), bootstrap(1));
     log.put(2, ballot(1), NO_OP);
@@ -203,7 +203,7 @@ describe('the log', () => {
   });
 });
 
-describe('the journal, folded', () => {
+describe('the replayed journal', () => {
   it('knows the highest promise; an acceptance implies one', () => {
     const records: JournalRecord[] = [
       { t: 'promise', ballot: ballot(3) },

@@ -4,8 +4,11 @@ import type { JournalRecord, ObservedVote } from './journal';
 import type { Identity } from './values';
 
 /**
- * The highest ballot and slot that each incarnation of a peer voted for, as heard in its Prepare, Promise and Accepted messages.
- * The handshake tells the peer. If its own disk has less, it has lost votes.
+ * Remembers the highest ballot and slot in which each incarnation of a peer has voted, as seen in its Prepare, Promise and Accepted
+ * messages.
+ *
+ * Paxos assumes that an acceptor never forgets a vote, but a disk can be restored from a backup or lie about a sync. So a peer is told
+ * these values when it connects, and stops if its own disk knows less. The check is best effort: it detects most such losses, not all.
  */
 export class PeerMemory {
   private readonly dirty = new Set<VoterKey>();
@@ -25,7 +28,7 @@ export class PeerMemory {
     this.dirty.add(key);
   }
 
-  /** Records to save what changed. Once in a while is enough: this check may miss a loss, and other checks exist. */
+  /** Returns journal records for what has changed since the last call. */
   takeUnsaved(): JournalRecord[] {
     const records = [...this.dirty].map((key): JournalRecord => ({ t: 'peer', ...this.known.get(key)! }));
     this.dirty.clear();

@@ -5,8 +5,13 @@ import type { Core } from './core';
 import { commandsIn, NO_OP, type Recovery, type Value } from './values';
 
 /**
- * The operator recovers a site that has lost its majority for good. This kiosk treats everything it holds as chosen, and begins a
- * new generation in which it alone decides. Entries that only other kiosks knew are lost.
+ * Restarts a cluster that has lost its majority for good, like etcd's --force-new-cluster. This node commits the entries that it has,
+ * and starts a new generation in which it is the only member.
+ *
+ * This deliberately gives up the guarantees of Paxos, so only an operator may ask for it. Entries that only other nodes had are lost,
+ * and if those nodes are still running, there are now two logs.
+ * @param details the time, and the application's data for the recovery entry
+ * @throws InvariantError if this node does not know slot 1
  */
 export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
   invariant(core.bootstrapped, 'a site that was never opened has nothing to recover');
@@ -33,8 +38,8 @@ export function forceRecovery(core: Core, details: Pick<Recovery, 'at'>): void {
 }
 
 /**
- * What to keep of an entry that may or may not have been chosen. Membership changes are dropped. So are sales and holds that this
- * kiosk never answered: if the majority is still alive, it has sold those tickets to others.
+ * Returns what to keep of an uncommitted slot, which may or may not have been chosen. It drops a configuration, and the unacknowledged
+ * commands of this node's own ballots for which `discardsOnRecovery` is true.
  */
 function salvage(core: Core, slot: Slot): Value {
   const stored = core.log.get(slot);
@@ -46,7 +51,10 @@ function salvage(core: Core, slot: Slot): Value {
   return commands.length === 0 ? NO_OP : { ...stored.value, commands };
 }
 
-/** Notes which sales a leader never answered when it lost its majority. The note is kept over a restart. */
+/**
+ * Notes the commands that a leader leaves uncommitted when it loses its majority. Those of local clients are journaled as pending, so
+ * that the note survives a restart.
+ */
 export function noteUnacknowledged(core: Core): void {
   const { log, config, pending, unacknowledged: unanswered } = core;
   for (let slot = log.commitIndex + 1; slot <= log.last; slot += 1) {

@@ -104,7 +104,7 @@ class Site {
 }
 
 describe('a replica', () => {
-  it('founds a site of three, elects one leader and sells from every kiosk', () => {
+  it('bootstraps a site of three, elects one leader and sells from every kiosk', () => {
     const site = new Site([1, 2, 3]);
     site.run(500);
     expect(site.leader()).toBeDefined();
@@ -248,7 +248,7 @@ describe('a replica', () => {
     expect([site.sold(1), accepts()]).toEqual([['first', 'second', 'third'], []]);
   });
 
-  it('confirms that it holds the log up to a slot only once all of it is chosen here', () => {
+  it('acknowledges a barrier only once its slot is committed here', () => {
     const site = new Site([1, 2]);
     site.run(500);
     const { ballot, commitIndex } = site.replicas.get(2)!.view(site.now);

@@ -22,13 +22,17 @@ import { type App, commandsIn, type Entry, type Identity, type RequestId, type S
 import { buildView, type ReplicaView } from './view';
 import { WorkQueue } from './workQueue';
 
-/** Entries given to the application at a time, so that a long replay does not block everything else. */
+/** The most entries that one `take` returns, so that replaying a long log does not block everything else. */
 const COMMITTED_MAX = 1_000;
 
 /**
- * One kiosk's acceptor, learner and, when it leads, proposer: a deterministic state machine without clock, socket, disk or random
- * numbers, like etcd's raft. Inputs go in by `step`; what has to be done comes out by `take`. A thrown InvariantError means: stop
- * this kiosk.
+ * One node of a Multi-Paxos cluster: an acceptor, a learner and, while it leads, a proposer.
+ *
+ * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then
+ * calls `take` and does what the result says, until nothing is left to do. `counter.test.ts` has a complete driver.
+ *
+ * Only this class is generic. Its components see just the fields that Paxos needs, and hand back only values that came from the
+ * application, which is why the casts at this boundary are sound.
  */
 export class Replica<A extends App = App> {
   private readonly core: Core;
@@ -41,14 +45,19 @@ export class Replica<A extends App = App> {
   private readonly divergence: DivergenceCheck;
   private readonly snapshots: SnapshotExchange;
   private leadership: Leadership | null = null;
-  /** Peers that this run has linked with. */
+  /** The peers that have connected since this run started. */
   private readonly met = new Set<KioskId>();
-  /** Entries up to here were given to the application. */
+  /** The last slot that `take` has returned. */
   private takenTo: Slot = 0;
   private hadHealthyLeader = false;
   private votesSavedAt: Millis = Number.NEGATIVE_INFINITY;
 
-  /** @param memberships those in the snapshot */
+  /**
+   * Restores a replica from what is on disk, or creates an empty one. It hands out the committed entries above the snapshot again.
+   * @param memberships the membership entries that the application kept in the snapshot
+   * @param rules replaced only by tests, to show that a broken rule is caught
+   * @throws InvariantError if the journal contradicts itself
+   */
   constructor(
     config: ReplicaConfig<A>,
     { snapshot, promised, records }: PersistedState<A> = { snapshot: null, promised: ZERO_BALLOT, records: [] },
@@ -76,7 +85,11 @@ export class Replica<A extends App = App> {
     this.divergence = new DivergenceCheck(this.core, this.election);
   }
 
-  /** Handles inputs in order, at a time `now` that never goes back. */
+  /**
+   * Processes the inputs in order. Passing several at once lets their commands share a batch.
+   * @param now the time of a monotonic clock; it must not decrease from one call to the next
+   * @throws InvariantError if an invariant is violated. The replica must not be used again, and the node has to stop.
+   */
   step(now: Millis, ...inputs: readonly Input<A>[]): void {
     invariant(now >= this.core.now, `time went back from ${this.core.now} to ${now}`);
     this.core.now = now;
@@ -84,7 +97,7 @@ export class Replica<A extends App = App> {
     this.advance();
   }
 
-  /** What the engine has to do now. Each item is returned once. */
+  /** Returns the work that has accumulated since the last call. Call it again if it returned committed entries, as there may be more. */
   take(): Ready<A> {
     const committed: Entry[] = [];
     while (this.takenTo < this.core.log.commitIndex && committed.length < COMMITTED_MAX) {
@@ -95,7 +108,7 @@ export class Replica<A extends App = App> {
       for (const command of commandsIn(stored.value)) {
         this.routing.onCommitted(command.requestId);
         this.work.onCommitted(command);
-        // Whatever the result, the cancelled request has its outcome now.
+        // Whether or not the cancellation succeeds, it settles the outcome of its target.
         const cancelled = this.core.config.cancels(command);
         if (cancelled !== null) this.routing.onCommitted(cancelled);
       }
@@ -103,37 +116,37 @@ export class Replica<A extends App = App> {
     return this.core.out.take(committed) as Ready<A>;
   }
 
-  /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */
+  /** Returns a local client's command if it may take effect but has no known outcome, and otherwise null. */
   pending(id: RequestId): A['command'] | null {
     return this.core.pending.get(id) ?? null;
   }
 
-  /** Whether this command is sent to the leader until it is applied. */
+  /** Reports whether this command is still being resent to the leader. */
   isSending(id: RequestId): boolean {
     return this.routing.isSending(id);
   }
 
-  /** Time until the next tick; longer while nobody uses the site. */
+  /** The interval at which the replica needs `tick` inputs. It is longer while the cluster is idle. */
   get tickMs(): Millis {
     return this.election.idle ? IDLE_TICK_MS : TICK_MS;
   }
 
-  /** The time in which a peer almost always answers a small message; 0 if unknown. */
+  /** Returns the time within which a peer almost always responds to a small message, or 0 if that is not known. */
   responseMs(kiosk: KioskId): Millis {
     return this.election.responseMs(kiosk);
   }
 
-  /** The time that the site agrees on, in ms since 1970. */
+  /** The time on which the members agree, in milliseconds since 1970; see `clusterTime.ts`. */
   get clusterTime(): number {
     return this.election.time.now;
   }
 
-  /** Commands of this kiosk reach a serving leader. */
+  /** Whether a command that is proposed now can be expected to commit: this node has caught up and has a route to a serving leader. */
   get canPropose(): boolean {
     return this.isReady && this.routing.reachesLeader;
   }
 
-  /** The leader is gone, and a majority will soon elect another one. */
+  /** Whether there is no leader, but this node reaches a majority, so that one should be elected soon. */
   get electing(): boolean {
     return this.isReady && !this.routing.reachesLeader && this.election.reachesMajority();
   }
@@ -142,6 +155,7 @@ export class Replica<A extends App = App> {
     return this.core.bootstrapped && !this.core.suspended && this.catchUp.lag === 0;
   }
 
+  /** Returns the current state, for display and for status requests. */
   view(now: Millis): ReplicaView<A> {
     const { core, election, bootstrapper, catchUp, leadership, canPropose } = this;
     return buildView({ core, election, bootstrapper, catchUp, leadership }, canPropose, now) as ReplicaView<A>;
@@ -213,7 +227,7 @@ export class Replica<A extends App = App> {
   }
 
   private onMessage(from: Identity, message: Message): void {
-    // Ignore late messages of an old link: only the linked incarnation is heard.
+    // Ignore late messages from a closed link or from an earlier incarnation.
     if (this.election.linked(from) === undefined) return;
     if (this.core.suspended && message.t !== 'ping' && message.t !== 'pong') return;
     switch (message.t) {
@@ -250,13 +264,13 @@ export class Replica<A extends App = App> {
         this.leadership?.onBarrierAck(from, message);
         return;
       case 'log-request':
-        // Send the log only if it is in use or the peer decides a slot: the site may sell from another log, and a new kiosk must
-        // not learn the wrong one.
+        // A node without a leader may be on the abandoned side of a recovery, and must not pass that log on to a new node. Members
+        // always get their pages, because they may need them to elect a leader.
         if (this.canPropose || this.isVotingMember(from)) this.catchUp.onRequest(from, message);
         return;
       case 'log-page':
-        // An entry was chosen above this leader's ballot, so the leadership is over. Other kiosks may hold another value in its
-        // ballot, and would apply that when they see its chosen mark.
+        // A leader that learns of a value chosen in a higher ballot must step down. Its followers may have accepted another value for
+        // that slot in its own ballot, and would commit that value when they saw its commit index.
         if (this.leadership?.serves && message.entries.some(({ ballot }) => this.leadership?.isBelow(ballot))) this.stepDown();
         this.catchUp.onPage(from, message);
         return;
@@ -266,7 +280,7 @@ export class Replica<A extends App = App> {
       case 'snapshot-page':
         this.snapshots.onPage(from, message);
         this.core.installing = this.snapshots.installing;
-        // A snapshot does not say in which ballots its slots were chosen: they may be above this leader's.
+        // The same applies to a snapshot, which does not say in which ballots its slots were chosen.
         if (this.core.installing && this.leadership?.serves) this.stepDown();
         return;
       case 'forward':
@@ -288,7 +302,7 @@ export class Replica<A extends App = App> {
     }
   }
 
-  /** Runs after every input: found the site, start or end a leadership, propose, forward. */
+  /** Does whatever the new state allows: bootstrap, step down, campaign, propose, forward, and confirm reads. */
   private advance(): void {
     this.bootstrapper.advance();
     this.leadership?.onDurable();
@@ -299,7 +313,7 @@ export class Replica<A extends App = App> {
     if (this.leadership === null && this.election.shouldCampaign()) this.campaign();
     this.leadership?.advance();
     this.routing.advance();
-    // Propose at once what waited for this kiosk to lead.
+    // Routing may just have queued local commands. Propose them in this step rather than the next.
     if (this.work.hasWork) this.leadership?.advance();
     for (const { id, from, index } of this.work.takeConfirmedReads()) {
       if (from === this.core.config.self.kiosk) this.routing.onReadIndex(id, index);
@@ -313,7 +327,7 @@ export class Replica<A extends App = App> {
     this.core.disputedBy = verdict?.kind === 'disputed' ? verdict.by : [];
     if (this.core.suspended) this.stepDown();
     const healthy = this.election.hasHealthyLeader();
-    // Tell the others: they may wait for this kiosk to be discontent before they take over.
+    // Peers do not campaign while this node reports a healthy leader, so tell them of the loss at once.
     if (this.hadHealthyLeader && !healthy) this.election.announce();
     this.hadHealthyLeader = healthy;
   }
@@ -355,7 +369,7 @@ export class Replica<A extends App = App> {
 
   private onPrepare(from: Identity, message: MessageOf<'prepare'>): void {
     this.core.peers.observe(from, message.ballot, 0);
-    // Nobody votes before the founding.
+    // A node does not vote until it knows which cluster it belongs to.
     if (!this.core.bootstrapped) return;
     if (this.leadership?.isBelow(message.ballot)) this.stepDown();
     if (this.acceptor.onPrepare(from, message)) this.election.onClaim(from);
@@ -383,12 +397,12 @@ export class Replica<A extends App = App> {
     this.onHigherPromise(from, message.promised);
   }
 
-  /** A member has promised a higher ballot, so this leadership is over. Other kiosks have no say. */
+  /** Steps down if a member has promised a higher ballot. A non-member, such as a removed node, cannot depose the leader. */
   private onHigherPromise(from: Identity, promised: Ballot): void {
     if (this.leadership?.isBelow(promised) === true && this.isVotingMember(from)) this.stepDown();
   }
 
-  /** It decides the next slot or a later one. */
+  /** Reports whether the node is a member for any uncommitted slot. */
   private isVotingMember(from: Identity): boolean {
     const open = this.core.log.configurations.governingFrom(this.core.log.commitIndex + 1);
     return open.some(({ members }) => isMember(members, from));
@@ -398,10 +412,11 @@ export class Replica<A extends App = App> {
     return this.core.bootstrapped && this.core.isVoter && !this.core.leaving && this.leadership === null;
   }
 
+  /** Reports whether this node should remain leader or candidate. If it gives way voluntarily, this also tells a successor to campaign. */
   private keepsLeading(): boolean {
     const { core, leadership } = this;
     if (leadership === null) return false;
-    // A leader without a majority steps down, and so does a campaign that takes too long.
+    // A leader that has lost its majority steps down, as with CheckQuorum in etcd/raft. So does a candidate that has timed out.
     if (!this.election.reachesMajority() || leadership.timedOut) return false;
     if (leadership.removed || ((core.leaving || this.shouldYield()) && leadership.idle)) {
       const successor = this.successor();
@@ -411,7 +426,7 @@ export class Replica<A extends App = App> {
     return true;
   }
 
-  /** The reached member that is best suited to lead. */
+  /** Returns the best reachable successor: one with a correct clock, then the highest commit index, the highest priority, the lowest id. */
   private successor(): Peer | undefined {
     return this.election
       .all()
@@ -426,8 +441,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * The disk is slow or the clock wrong, and a member is reached that says that its own is not. That one will keep leading, even if
-   * kiosks that know different clocks disagree about whose are wrong.
+   * Reports whether this leader has a slow disk or a wrong clock, and reaches a member that does not. That member's own report is used,
+   * so that leadership does not bounce between nodes that disagree about whose clock is wrong.
    */
   private shouldYield(): boolean {
     const { core, election } = this;
@@ -446,14 +461,14 @@ export class Replica<A extends App = App> {
   private onConnected(peer: Peer): void {
     const { core, election } = this;
     const { remembers } = peer;
-    // At the first handshake of this run the peer tells of votes from earlier runs only, so compare them with what the disk had at
-    // the start.
+    // At its first connection in this run, a peer can only have seen votes of earlier runs. Compare them with what was on disk at
+    // startup, because newer votes could hide a loss.
     const stored = this.met.has(peer.kiosk)
       ? { ballot: core.promised, slot: Math.max(core.atStartup.slot, core.lastVoted) }
       : core.atStartup;
     this.met.add(peer.kiosk);
     if (remembers !== null && (compareBallots(remembers.ballot, stored.ballot) > 0 || remembers.slot > stored.slot)) {
-      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored: stored });
+      core.out.reportAmnesia({ peer: peer.kiosk, observed: remembers, stored });
       return;
     }
     election.onConnected(peer);
@@ -461,7 +476,7 @@ export class Replica<A extends App = App> {
     this.leadership?.onConnected(peer.kiosk);
   }
 
-  /** Drops old entries from memory, and repeats the journal records that are still needed, so that the old ones can be deleted. */
+  /** Compacts the log, and writes the journal records that are still needed again, so that the driver can delete the old ones. */
   private onSnapshot(snapshot: Snapshot): void {
     const { core } = this;
     this.snapshots.offer(snapshot);
@@ -486,8 +501,8 @@ export class Replica<A extends App = App> {
   }
 
   /**
-   * The slot from which a kiosk is excluded from the site, in this incarnation or altogether; null if it is not. Null also until
-   * its removal is in force, since its vote may be needed for that.
+   * Returns the slot from which this node or incarnation has been removed from the cluster, or null. It remains null until the removal
+   * is in force, because the node's vote may be needed to get there.
    */
   fencedFrom(identity: Identity): Slot | null {
     const { configurations, commitIndex } = this.core.log;
@@ -495,7 +510,10 @@ export class Replica<A extends App = App> {
     return from !== null && commitIndex >= from ? from : null;
   }
 
-  /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
+  /**
+   * Returns the votes that this node has seen from each incarnation of a peer. The transport passes them to that peer when it connects,
+   * where they become `Peer.remembers`.
+   */
   observedVotes(kiosk: KioskId): readonly ObservedVote[] {
     return this.core.peers.of(kiosk);
   }
@@ -516,7 +534,7 @@ export class Replica<A extends App = App> {
   }
 }
 
-/** Whether an input shows that somebody uses the site: all but time, heartbeats and the disk. */
+/** Reports whether an input keeps the cluster from being idle. Ticks, heartbeats and housekeeping do not. */
 function isActivity(input: Input): boolean {
   switch (input.type) {
     case 'message':

@@ -1,32 +1,36 @@
 import { type Millis, SLOW_GAPS, TRIP_MAX_MS } from './timing';
 
 interface Estimate {
-  /** Smoothed time of an answer, and its variation. */
+  /** The smoothed round-trip time and its mean deviation. */
   readonly ms: Millis;
   readonly deviationMs: Millis;
 }
 
 /**
- * How long a peer takes to answer. After a link was cut, late answers arrive. They say nothing about the normal speed, and counting
- * them would delay the next election.
+ * Estimates the round-trip time to one peer.
+ *
+ * When a link recovers from an outage, the responses that were held up all arrive at once. They say nothing about its normal speed, and
+ * counting them would inflate the timeouts and delay the next election. They are therefore ignored, unless such gaps keep recurring.
  */
 export class RoundTrip {
   private estimate: Estimate | null = null;
   private respondedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** End of the last gap in the answers, and what was measured before it. */
+  /** When the last gap in the responses ended, and the estimate from before it. */
   private gapTo: Millis = Number.NEGATIVE_INFINITY;
   private beforeGap: Estimate | null = null;
-  /** Gaps since the last answer that was not late. */
+  /** The number of gaps since the last timely response. */
   private gaps = 0;
 
-  /** Almost every answer arrives within this time; 0 before the first one. */
+  /** The time within which almost every response arrives, or 0 before the first one. */
   get timeoutMs(): Millis {
     return this.estimate === null ? 0 : Math.min(TRIP_MAX_MS, this.estimate.ms + 4 * this.estimate.deviationMs);
   }
 
   /**
-   * An answer has come. @param began when its round began @param stalledMs for how long this kiosk itself stalled since then
-   * @param gapMs a longer silence is a gap
+   * Records a response.
+   * @param began when its round started
+   * @param stalledMs how long this node itself has stalled since then
+   * @param gapMs a silence that is longer than this counts as a gap
    */
   onResponse(now: Millis, began: Millis, stalledMs: Millis, gapMs: Millis): void {
     if (now - this.respondedAt > gapMs) {
@@ -39,14 +43,14 @@ export class RoundTrip {
     const waited = this.beforeGap !== null && began <= this.gapTo;
     const late = waited && ms > gapMs;
     if (!late) this.gaps = 0;
-    // With gap after gap, the network has really become slow.
+    // After SLOW_GAPS gaps in a row, the link really has become slow, and late responses count.
     else if (this.gaps < SLOW_GAPS) return;
-    // Of the answers that a gap held up, the newest has waited least, so it replaces the others.
+    // Of the responses that one gap held up, only the newest counts, because it has waited least.
     this.estimate = smooth(waited ? this.beforeGap : this.estimate, ms);
   }
 }
 
-/** The round trip as TCP estimates it: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 88), appendix A. */
+/** Adds a sample as TCP does: Jacobson and Karels, "Congestion Avoidance and Control" (SIGCOMM 1988), appendix A. */
 function smooth(trip: Estimate | null, ms: Millis): Estimate {
   if (trip === null) return { ms, deviationMs: ms / 2 };
   return { ms: trip.ms + (ms - trip.ms) / 8, deviationMs: trip.deviationMs + (Math.abs(ms - trip.ms) - trip.deviationMs) / 4 };

@@ -7,31 +7,32 @@ import { FORWARD_COMMANDS_MAX, FORWARD_RETRY_MAX_MS, FORWARD_RETRY_MS, type Mill
 import { type Command, commandsIn, type Identity, isChange, type RequestId } from './values';
 import type { WorkQueue } from './workQueue';
 
-/** A message passes through at most one kiosk between its origin and the leader. */
+/** How many nodes may relay a command or a read on its way to the leader. */
 const HOPS_MAX = 1;
-/** Most reads of other kiosks to remember. The origin repeats a forgotten one. */
+/** How many relayed reads a node remembers. Forgetting one is harmless, because its origin sends it again. */
 const RELAYED_READS_MAX = 1_000;
 
 interface Waiting {
   readonly command: Command;
   sentAt: Millis;
-  /** Time until it is sent again. */
+  /** How long after `sentAt` it is sent again. */
   retryMs: Millis;
   inFlight: boolean;
 }
 
 /**
- * Sends this kiosk's commands and reads to the leader, directly or through one other kiosk, until they are applied or withdrawn,
- * and forwards those of others. Lost and duplicate messages do no harm, since each request id takes effect once.
+ * Gets the commands and reads of local clients to the leader, and resends them until they are committed or withdrawn. If the leader is
+ * not directly reachable, one other node relays them. Duplicates are harmless, because the application applies each request id once.
  */
 export class Routing {
   private readonly commands = new Map<RequestId, Waiting>();
-  /** Commands that were not sent yet. */
+  /** The commands that have not yet been sent to the current target. */
   private fresh: Waiting[] = [];
   private tickedAt: Millis = Number.NEGATIVE_INFINITY;
   private readonly reads = new Map<RequestId, Pick<Waiting, 'sentAt' | 'retryMs'>>();
+  /** For each read that this node has relayed, the node that is waiting for its index. */
   private readonly relayed = new Map<RequestId, KioskId>();
-  /** The last recipient. A new one gets everything at once. */
+  /** The node to which commands were last sent. When it changes, everything is resent at once. */
   private target: KioskId | null = null;
 
   constructor(
@@ -41,13 +42,13 @@ export class Routing {
     private readonly work: WorkQueue,
   ) {
     this.findPending();
-    // After a restart, cancels and additions continue by themselves. A buy waits for its clerk.
+    // Other pending commands are not resent after a restart until their client proposes them again.
     for (const command of core.pending.values()) if (this.resumesAfterRestart(command)) this.add(command, true);
   }
 
   /**
-   * Finds the commands of this kiosk's clients whose outcome is unknown after a restart. A chosen command has its outcome, even if
-   * it is not applied yet: no clerk should be asked about a sale that was answered long ago.
+   * Works out which local commands have no known outcome after a restart. A committed command has one, even if the application has not
+   * yet applied it again.
    */
   private findPending(): void {
     const { config, log, pending } = this.core;
@@ -68,7 +69,7 @@ export class Routing {
   propose(command: Command): void {
     if (this.commands.has(command.requestId)) return;
     this.add(command, false);
-    // A cancel is durable from the start, whether or not a leader is reached.
+    // A cancellation must survive a restart even if no leader can be reached now.
     if (this.core.config.cancels(command) !== null) this.journalPending(command);
   }
 
@@ -96,16 +97,17 @@ export class Routing {
     this.reads.delete(id);
   }
 
-  /** The command is applied: stop sending it. */
+  /** Stops resending a request whose outcome is now in the log. */
   onCommitted(id: RequestId): void {
     this.commands.delete(id);
     this.core.pending.delete(id);
   }
 
   /**
-   * Saves a command, so that its clerk can be told of it after a restart. Cancels and additions, which continue by themselves then,
-   * are written before they leave. Others share the sync of the Accept that they lead to, or of the next tick. A crash before that
-   * loses only the reminder: if the sale was chosen, the log has it once, under its id and unprinted.
+   * Journals a command as pending, so that its client can be told after a restart that it may have taken effect.
+   *
+   * A command that resumes after a restart is written at once. Any other shares the sync of the Accept that it causes, or that of the
+   * next tick. A crash before then loses only this note: if the command was chosen, the log has it under its id.
    */
   private journalPending(command: Command): void {
     const { pending, out, now } = this.core;
@@ -116,12 +118,12 @@ export class Routing {
     else out.writeLater(record);
   }
 
-  /** Whether a kiosk continues this command by itself after a restart. */
+  /** Reports whether a command is resent after a restart without its client: a cancellation, or the addition of a member. */
   private resumesAfterRestart(command: Command): boolean {
     return this.core.config.cancels(command) !== null || (isChange(command) && command.change.kind === 'add');
   }
 
-  /** A serving leader is reached, directly or through one other kiosk. */
+  /** Whether this node is the serving leader, or reaches it directly or through one other node. */
   get reachesLeader(): boolean {
     return this.work.accepting || this.nextHop() !== null;
   }
@@ -156,7 +158,7 @@ export class Routing {
     this.core.out.send(origin, { t: 'read-index', id, index });
   }
 
-  /** Sends what is new or overdue. Runs after every input. */
+  /** Sends the commands and reads that are new or overdue. It runs after every step. */
   advance(): void {
     if (this.commands.size === 0 && this.reads.size === 0) return;
     const self = this.core.config.self.kiosk;
@@ -178,10 +180,11 @@ export class Routing {
     }
   }
 
-  /** The commands to send now: new ones, and those sent long ago that are not applied. */
+  /** Returns the commands that are new or whose retry is due, and marks them as sent. */
   private due(): readonly Waiting[] {
     const { now } = this.core;
-    // While this kiosk is far behind, new sales wait here: their answers would take too long, and the clerk is told so.
+    // A node that is far behind would not see a result for a long time. It keeps new commands here, where they can still be withdrawn
+    // without effect.
     const isBehind = this.catchUp.lag > 0;
     const mayLeave = ({ command, inFlight }: Waiting) => !isBehind || inFlight || this.resumesAfterRestart(command);
     const due = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting && mayLeave(waiting));
@@ -208,7 +211,7 @@ export class Routing {
     }
   }
 
-  /** The serving leader, or else a kiosk that follows it. Null for a removed kiosk. */
+  /** Returns the serving leader, or else a peer that has a healthy leader and can relay. A removed node has no route. */
   private nextHop(): KioskId | null {
     if (this.core.removed) return null;
     const leader = this.servingLeader();
@@ -220,7 +223,7 @@ export class Routing {
     return null;
   }
 
-  /** The leader that serves in the highest ballot. A learner has promised no ballot itself. */
+  /** The leader is found from heartbeats rather than from the promised ballot, because a learner has promised none. */
   private servingLeader(): KioskId | null {
     return this.election.servingNeighbour()?.peer.kiosk ?? null;
   }
@@ -228,7 +231,7 @@ export class Routing {
 
 const UNSENT = { sentAt: Number.NEGATIVE_INFINITY, retryMs: FORWARD_RETRY_MS };
 
-/** Whether to send it now. Each time the wait doubles, so that a slow network is not overloaded. */
+/** Reports whether to send it now, and if so marks it as sent. The interval doubles each time, so as not to flood a slow link. */
 function isDue(waiting: Pick<Waiting, 'sentAt' | 'retryMs'>, now: Millis): boolean {
   if (now - waiting.sentAt < waiting.retryMs) return false;
   if (waiting.sentAt !== Number.NEGATIVE_INFINITY) waiting.retryMs = Math.min(FORWARD_RETRY_MAX_MS, 2 * waiting.retryMs);

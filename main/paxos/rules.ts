@@ -2,56 +2,56 @@ import { type Ballot, compareBallots as compare, type Slot, sameBallot } from '.
 import { type Configurations, isMajority, type VoterKey } from './configurations';
 import type { Member, Value } from './values';
 
-/** An acceptor's answer to Prepare, as far as it has come in. */
+/** What the leader has received of one acceptor's promise. */
 export interface PromiseState {
   readonly voter: VoterKey;
-  /** All pages of its accepted entries have arrived. */
+  /** Whether all pages of its accepted entries have arrived. */
   readonly complete: boolean;
-  /** Its answer leaves out entries up to here, because it knows them chosen. */
+  /** The acceptor's commit index. Its promise omits the entries up to here. */
   readonly commitIndex: Slot;
 }
 
-/** The decisions that safety depends on, in one place. Tests replace one at a time with a wrong ("red") one and must catch it. */
+/**
+ * The decisions on which safety depends, gathered in one place. The simulator replaces them one at a time with a wrong variant, and
+ * must catch each. Production code always uses RULES.
+ */
 export interface Rules {
-  /** Whether an acceptor may promise a ballot, or accept in it: never below its promise. */
+  /** An acceptor never promises or accepts in a ballot below its promise (P1a in Lamport, "Paxos Made Simple"). */
   mayVote(promised: Ballot, ballot: Ballot): boolean;
-  /** Whether a leader's own vote counts: only once it is durable. */
+  /** A leader's own vote counts only once it is on disk, like any other. */
   ownVoteCounts(durable: boolean): boolean;
-  /** Whether the answer to a heartbeat round confirms a read: only if the round did not begin before the read. */
+  /** A response confirms a read only if its round started after the read arrived. An older one may predate a new leader. */
   confirms(answered: number, begun: number): boolean;
-  /** Whether the site is founded: only once every founder has signed the same list. */
+  /** Slot 1 is chosen only when every initial member has signed the same entry. */
   isBootstrapped(signatures: number, initialMembers: number): boolean;
-  /** Whether a new configuration may be proposed: not while an earlier one is pending. */
+  /** A configuration is not proposed while an earlier one is pending. */
   mayChange(pending: boolean): boolean;
-  /** Whether a slot may be chosen: not while a snapshot replaces the log. */
+  /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
   mayChoose(installing: boolean): boolean;
-  /** Whether an acceptance counts for a leader: only if both have the same ballot. */
+  /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
   acceptanceCounts(leading: Ballot, accepted: Ballot): boolean;
   /**
-   * Whether a promise counts. The promiser leaves out the entries that it knows chosen. Until the candidate has learned those too,
-   * it would fill their slots with no-ops.
+   * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
+   * committed entries, so the candidate would otherwise fill their slots with no-ops.
    */
   promiseCounts(promise: PromiseState, commitIndex: Slot): boolean;
-  /** Whether a new leader prefers accepted value `b` to `a`: the higher ballot wins. */
+  /** Of two values that were accepted for one slot, `b` replaces `a` if its ballot is higher (P2c in "Paxos Made Simple"). */
   replaces(a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean;
-  /** What a new leader proposes in a slot that it takes over: the value it found, or a no-op. */
+  /** A new leader proposes the value that it found in phase 1, which may have been chosen. It uses a no-op only if there is none. */
   valueToRepropose(adopted: Value | undefined, noOp: Value): Value;
-  /** The members whose majority decides a slot; null before the founding. */
+  /** A slot is decided by the configuration that governs it, which need not be the newest. There is none before the bootstrap. */
   electorate(configurations: Configurations, slot: Slot): readonly Member[] | null;
-  /** Whether a majority of the members is among the voters. */
+  /** A quorum is a majority of the members. */
   quorum(members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean;
-  /**
-   * Whether a follower may treat the value it holds as chosen when the leader says that the slot is: only if it accepted the value
-   * in that leader's ballot.
-   */
+  /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
   commitCounts(held: Ballot, leading: Ballot): boolean;
-  /** Whether a slot may be proposed: at most `alpha` slots above the last applied one. */
+  /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
   withinWindow(slot: Slot, applied: Slot, alpha: number): boolean;
-  /** The ballot round of a new campaign: above every round that was ever sent or seen. */
+  /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */
   nextRound(highestSeen: number): number;
   /**
-   * Whether a new configuration may begin to govern, so that its first slot is proposed: once every earlier slot is applied here
-   * and held by a majority of the new members.
+   * The first slot of a new configuration is proposed only when all earlier slots are applied at the leader, and a majority of the new
+   * members has acknowledged the barrier.
    */
   mayGovern(appliedBelow: boolean, held: boolean): boolean;
 }

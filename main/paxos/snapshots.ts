@@ -6,35 +6,35 @@ import { Pace } from './pace';
 import { type Millis, SNAPSHOT_PINNED_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
 
-/** Progress. */
+/** How much of a transfer is done: `have` out of `of` units. */
 export interface Progress {
   readonly have: number;
   readonly of: number;
 }
 
-/** A snapshot being fetched. */
+/** The state of a snapshot that is being fetched. */
 interface Fetch {
-  /** The source. Null after it was lost, until another one continues the transfer. */
+  /** The peer that is sending it. After that peer is lost, this is null until another one resumes the transfer. */
   from: KioskId | null;
-  /** 0 until the first piece arrives. */
+  /** The snapshot's slot, or 0 until the first chunk arrives. */
   readonly slot: Slot;
   readonly hash: string;
-  /** The number of parts, and those received. */
+  /** The total number of parts, and those that are complete. */
   readonly of: number;
   readonly parts: SnapshotPart[];
-  /** Pieces of the next part. */
+  /** The chunks received so far of the next part. */
   readonly chunks: Uint8Array[];
   askedAt: Millis;
 }
 
 /**
- * Sends this kiosk's newest snapshot, piece by piece, to kiosks that are too far behind for the log in memory, and fetches one
- * itself. Lost pieces are requested again, and an interrupted transfer continues. The old state stays until the new snapshot is
- * complete and durable.
+ * Transfers snapshots, in chunks, to nodes that need entries which have been compacted. The receiver drives the transfer: it requests
+ * each chunk, repeats lost requests, and resumes after an interruption. Its old state stays in place until the new snapshot is complete
+ * and on disk.
  */
 export class SnapshotExchange {
   private newest: Snapshot | null = null;
-  /** Older snapshots that somebody is still fetching. */
+  /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; askedAt: Millis }>();
   private fetch: Fetch | null = null;
   private readonly pace = new Pace(SNAPSHOT_PART_BYTES);
@@ -45,12 +45,12 @@ export class SnapshotExchange {
     private readonly election: Election,
   ) {}
 
-  /** A snapshot is being fetched or installed: no log pages are requested meanwhile. */
+  /** Whether a snapshot is being fetched or installed. No log pages are requested meanwhile. */
   get busy(): boolean {
     return (this.fetch !== null && this.fetch.from !== null) || this.installingSlot !== null;
   }
 
-  /** A snapshot is being installed: the log must not change. */
+  /** Whether the driver is installing a snapshot. */
   get installing(): boolean {
     return this.installingSlot !== null;
   }
@@ -60,11 +60,12 @@ export class SnapshotExchange {
     return this.fetch === null || !this.busy ? null : { have: this.fetch.parts.length, of: Math.max(1, this.fetch.of) };
   }
 
+  /** Makes this the snapshot that peers get from now on. */
   offer(snapshot: Snapshot): void {
     this.newest = snapshot;
   }
 
-  /** Starts or continues a transfer, unless one is running. */
+  /** Starts or resumes a transfer from this peer, unless one is running. */
   start(from: KioskId): void {
     if (this.busy) return;
     if (this.fetch === null || this.fetch.slot <= this.core.log.commitIndex) this.fetch = { ...NOTHING, parts: [], chunks: [] };
@@ -75,7 +76,7 @@ export class SnapshotExchange {
   onRequest(from: Identity, message: MessageOf<'snapshot-request'>): void {
     const snapshot = this.wanted(message.slot);
     if (snapshot === null) return;
-    // If that snapshot is gone, send the beginning of the newest one.
+    // If the requested snapshot is gone, send the beginning of the newest one.
     const known = snapshot.slot === message.slot && message.part < snapshot.parts.length;
     const [number, at] = known ? [message.part, message.at] : [0, 0];
     this.pinned.set(snapshot.slot, { snapshot, askedAt: this.core.now });
@@ -100,12 +101,12 @@ export class SnapshotExchange {
       return;
     }
     const { slot, hash, parts: of, kind, part, at, size, bytes } = message;
-    // The source has a different snapshot and sent its beginning: start again.
+    // The peer has sent the beginning of another snapshot, so start over with that one.
     if (slot !== this.fetch.slot && part === 0 && at === 0) this.fetch = { ...this.fetch, slot, hash, of, parts: [], chunks: [] };
     const { fetch } = this;
-    // Two snapshots of one slot with different hashes: one is wrong, and their parts must not be mixed.
+    // Never mix parts of different snapshots. Two of the same slot can differ if a node's state has diverged.
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
-    // A duplicate piece.
+    // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;
     this.pace.onArrival(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
     fetch.chunks.push(bytes);
@@ -142,7 +143,6 @@ export class SnapshotExchange {
     return this.pinned.get(slot)?.snapshot ?? this.newest;
   }
 
-  /** Requests the next piece. */
   private requestChunk(fetch: Fetch): void {
     fetch.askedAt = this.core.now;
     const at = totalLength(fetch.chunks);

@@ -1,75 +1,82 @@
-/** Milliseconds. */
+/** A duration, or a reading of the monotonic clock, in milliseconds. */
 export type Millis = number;
 
-/** Alpha. */
+/**
+ * The window: a leader proposes at most this many slots beyond the last applied one, and a configuration that is chosen in slot i
+ * governs from slot i + ALPHA (Lamport, "Paxos Made Simple", section 3). It is part of the meaning of a log and must never change.
+ */
 export const ALPHA = 16;
-/** Hash. */
+/** Nodes compare their state hashes at every slot that is a multiple of this. */
 export const HASH_INTERVAL = 64;
-/** A clock that is further than this from the median of the members' clocks is wrong. */
+/** A wall clock that is further than this from the median of the members' clocks counts as wrong. */
 export const CLOCK_OFF_MS: Millis = 60_000;
-/** Time between ticks, and on a quiet site. */
+/** The interval between ticks, normally and while idle. It is the resolution of every timeout. */
 export const TICK_MS: Millis = 25;
 export const IDLE_TICK_MS: Millis = 250;
-/** Time between heartbeat rounds, and on a quiet site. */
+/** The interval between heartbeat rounds, normally and while idle. */
 export const HEARTBEAT_MS: Millis = 75;
 export const IDLE_HEARTBEAT_MS: Millis = 750;
-/** A site is quiet after nobody has used it for this long. */
+/** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
-/** Most heartbeat rounds on their way to a peer at a time. A slow network gets fewer rounds. */
+/** The most pings that are in flight to one peer. A slow link gets fewer rounds. */
 export const ROUNDS_IN_FLIGHT = 8;
 /**
- * A peer is reached if it has answered a round that began within this time. On a slow network: within twice its usual answer time
- * plus five rounds, since lost packets are sent again.
+ * A peer is reachable if it has responded to a round that started within REACH_MS. On a slow link or in an idle cluster, the limit
+ * grows to twice its response time plus REACH_ROUNDS rounds, which allows for retransmitted packets.
  */
 export const REACH_MS: Millis = 450;
 export const REACH_ROUNDS = 5;
 /**
- * A leader is suspected after this long without an answer: eight times the worst stall measured on a loaded machine (28 ms). On a
- * slow network, or a quiet site: after twice its usual answer time plus this many rounds.
+ * The election timeout: a leader is suspected after SUSPECT_MS without a response. That is about eight times the worst stall measured
+ * on a loaded machine (28 ms). A lower value shortens a failover but risks needless elections. On a slow link or in an idle cluster,
+ * the limit grows to twice the response time plus SUSPECT_ROUNDS rounds.
  */
 export const SUSPECT_MS: Millis = 240;
 export const SUSPECT_ROUNDS = 2.5;
-/** An answer that takes longer than this is ignored. */
+/** A response to a round that is older than this is ignored. */
 export const TRIP_MAX_MS: Millis = 5_000;
-/** Late answers count only after this many gaps in a row: before, the link may just have been cut. */
+/** Late responses enter the round-trip estimate only after this many gaps in a row. Fewer gaps may just be outages. */
 export const SLOW_GAPS = 3;
-/** A kiosk whose tick comes later than this many intervals stalled itself. Its silent peers may be fine. */
+/** If two ticks are more than this many intervals apart, the node itself has stalled, and its peers' silence proves nothing. */
 export const STALL_TICKS = 2;
-/** A stalled kiosk gives a peer more time at most this often. Otherwise one that always stalls would never replace its leader. */
+/**
+ * How often in a row a stall may extend a peer's timeout. Without a limit, a node that keeps stalling would never replace a dead
+ * leader.
+ */
 export const EXTENSIONS_MAX = 3;
-/** Candidates wait this long for each kiosk that ranks before them, so that two do not compete. */
+/** A node delays its campaign by this much for each peer that ranks before it, so that usually only one campaigns. */
 export const DEFER_MS: Millis = 100;
-/** An unanswered Accept or Prepare is sent again after this. */
+/** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
-/** Bulk data are fetched in pieces: at least this many bytes, at most what arrives within this time. */
+/** The smallest chunk of a bulk transfer, and the time that one chunk should take; see `Pace`. */
 export const CHUNK_BYTES = 16 * 1024;
 export const CHUNK_MS: Millis = 150;
-/** A forwarded command that is not applied is forwarded again after this; the wait doubles each time up to the maximum. */
+/** A forwarded command or read is resent after this long. The interval doubles each time, up to the maximum. */
 export const FORWARD_RETRY_MS: Millis = 500;
 export const FORWARD_RETRY_MAX_MS: Millis = 8_000;
-/** Most commands in one forward message; even long ones stay far below a page. */
+/** The most commands in one forward message, which keeps it well below the size of a page. */
 export const FORWARD_COMMANDS_MAX = 16;
-/** An old snapshot is kept this long after its last request, so that an interrupted transfer can continue. */
+/** An old snapshot is kept for this long after the last request for it, so that an interrupted transfer can resume. */
 export const SNAPSHOT_PINNED_MS: Millis = 10 * 60_000;
-/** How often the votes heard from peers are written to the journal. */
+/** The interval at which the votes observed from peers are journaled. */
 export const SAVE_VOTES_MS: Millis = 1_000;
-/** A leader whose disk takes longer than this for one write hands over. */
+/** A leader hands over if a write takes longer than this. */
 export const SLOW_DISK_MS: Millis = 1_000;
-/** If the successor has not taken over after this, the leader continues. */
+/** A leader abandons a transfer of leadership if the target has not taken over after this long, plus two response times. */
 export const HAND_OVER_MS: Millis = 300;
-/** A campaign fails after this, on a slow network four round trips later. */
+/** A campaign fails if phase 1 is not complete after this long, plus four response times. */
 export const CAMPAIGN_MS: Millis = 1_500;
-/** After a failed campaign a kiosk waits a random time up to this before the next; the limit doubles each time. */
+/** After a failed campaign, a node waits for a random time up to this. The limit doubles with each failure, up to the maximum. */
 export const BACK_OFF_MS: Millis = 250;
 export const BACK_OFF_MAX_MS: Millis = 4_000;
-/** A kiosk can become a member once it is at most this many slots behind. */
+/** A node can become a member once it is at most this many slots behind the leader. */
 export const JOIN_LAG_SLOTS = 64;
-/** A kiosk that is further behind than this sells nothing: its clerks would wait until it has caught up. */
+/** A node that is more slots behind than this forwards no new commands, because its clients would wait until it has caught up. */
 export const PROPOSE_LAG_SLOTS = 512;
-/** Most commands in one batch, and their estimated size. */
+/** The limits of one batch: the number of commands, and their estimated size as JSON. */
 export const BATCH_COMMANDS_MAX = 256;
 export const BATCH_BYTES_MAX = 64 * 1024;
-/** Most log entries in one page, besides the limit in bytes. */
+/** The most entries in one page, in addition to the limit in bytes. */
 export const PAGE_ENTRIES_MAX = 512;
-/** Rounds that kiosks with different state hashes get to find out which has the majority. */
+/** How many heartbeat rounds a node waits for a majority to settle differing state hashes before it suspends itself. */
 export const DIVERGENCE_ROUNDS = 3;

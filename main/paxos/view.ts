@@ -8,53 +8,57 @@ import type { Progress } from './snapshots';
 import type { Millis } from './timing';
 import type { App, Member } from './values';
 
-/** A snapshot of the replica for status answers and the screen. */
+/** The state of a replica at one moment. */
 export interface ReplicaView<A extends App = App> {
+  /** A `learner` receives the log but does not vote. A `candidate` is a member without a healthy leader, whether or not it campaigns. */
   readonly role: 'bootstrapping' | 'learner' | 'follower' | 'candidate' | 'leader' | 'removed';
+  /** The promised ballot. */
   readonly ballot: Ballot;
-  /** The leader that this kiosk follows, or itself; null if there is none. */
+  /** The leader that this node follows, which may be itself, or null. */
   readonly leader: KioskId | null;
-  /** It leads, or reaches a serving leader directly or through one other kiosk. */
+  /** See `Replica.canPropose`. */
   readonly canPropose: boolean;
-  /** It reaches a majority of the members, itself included. */
+  /** Whether this node reaches a majority of the members, counting itself. */
   readonly majority: boolean;
   readonly connected: readonly KioskId[];
   readonly commitIndex: Slot;
   readonly applied: Slot;
-  /** Members of the newest chosen configuration. */
+  /** The members of the newest committed configuration. */
   readonly members: readonly Member[];
-  /** The slot from which the newest configuration governs, and whether the chosen mark has reached it. */
+  /** The first slot that those members decide, and whether that slot is committed. */
   readonly inForceFrom: Slot;
   readonly inForce: boolean;
   readonly generation: number;
-  /** Name of the recovery that began the generation; empty for the first. */
+  /** See `LogId`. */
   readonly recovery: string;
-  /** This kiosk was removed from the site at this slot; null if not. */
+  /** The slot from which this incarnation is no longer a member, or null. */
   readonly removedFrom: Slot | null;
-  /** A member has its id and another incarnation: it lost its data. `change readmit` lets it vote again. */
+  /** Whether the members include an earlier incarnation of this node. A `readmit` change lets it vote again. */
   readonly lostData: boolean;
-  /** How long the disk has kept the oldest write waiting. */
+  /** How long the oldest unsynced journal record has been waiting. */
   readonly diskMs: Millis;
-  /** How far this machine's clock is ahead of the site's time; 0 if it is right. */
+  /** How far the local clock is ahead of the cluster time, or 0 if it is close enough. */
   readonly clockOffMs: Millis;
-  /** Members whose state differs, while it is unclear who is right. */
+  /** The members whose state differs from this node's, while neither side has a majority. */
   readonly disputedBy: readonly KioskId[];
-  /** Progress of a kiosk that is far behind, in parts of a snapshot or slots of the log. */
+  /** The progress of catching up, in parts of a snapshot or in slots. It is null unless this node is far behind. */
   readonly fetching: Progress | null;
-  /** Requests of this kiosk's clients whose outcome is unknown, oldest first. */
+  /** The commands of local clients that may take effect but have no known outcome, oldest first. */
   readonly pending: readonly A['command'][];
-  /** What the founding waits for; null if the site is founded. */
+  /** What the bootstrap is waiting for, or null once slot 1 is known. */
   readonly bootstrap: BootstrapStatus<A> | null;
+  /** The connected peers, as of their last heartbeats. */
   readonly peers: readonly {
     readonly kiosk: KioskId;
     readonly incarnation: Incarnation;
+    /** The time since it was last heard from. */
     readonly heardMs: Millis;
-    /** It has lately answered a heartbeat. */
+    /** Whether it has responded to a recent heartbeat. */
     readonly reached: boolean;
     readonly commitIndex: Slot;
     readonly applied: Slot;
     readonly firstSlot: Slot;
-    /** The kiosks that it says it reaches. */
+    /** The nodes that it reports as reachable. */
     readonly reaches: readonly KioskId[] | null;
   }[];
 }
@@ -67,7 +71,6 @@ export interface ReplicaDeps {
   readonly leadership: Leadership | null;
 }
 
-/** The view of a replica. For display only: no decision depends on it. */
 export function buildView(deps: ReplicaDeps, canPropose: boolean, now: Millis): ReplicaView {
   const { core, election, bootstrapper, catchUp, leadership } = deps;
   const { newest } = core.log.configurations;

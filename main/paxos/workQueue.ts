@@ -7,27 +7,29 @@ import type { Leadership, WorkSource } from './leadership';
 import { BATCH_BYTES_MAX, BATCH_COMMANDS_MAX } from './timing';
 import { type ChangeCommand, type Command, isChange, type RequestId, type Value } from './values';
 
-/** Most requests in each of the two maps of applied ones. They keep a late repeat out of the log. */
+/** The size of each of the two generations of recently committed requests, which keep late duplicates out of the log. */
 const RECENT_MAX = 5_000;
 
-/** Attempt. */
+/** The fields that tell a resent command from a client's new attempt with the same id. */
 type Attempt = Pick<Command, 'kiosk' | 'issued' | 'at'>;
 
 interface WaitingRead {
   readonly id: RequestId;
   readonly from: KioskId;
-  /** The read is confirmed once a majority has answered this round or a later one. Null until the leader has finished taking over. */
+  /** The read index, and the round that a majority has to respond to. It is null until the leader is up to date. */
   begun: { readonly index: Slot; readonly round: number } | null;
 }
 
 /**
- * Work that waits at the leader: commands for the next batches, membership changes one at a time, and reads until a majority has
- * confirmed the ballot.
+ * The work that is queued at the leader: commands for the next batches, membership changes, and reads.
+ *
+ * Reads use the ReadIndex protocol (Ongaro, "Consensus: Bridging Theory and Practice", section 6.4). The leader notes its commit index,
+ * and then confirms with a heartbeat round that no majority has moved on to a higher ballot. No lease and no clock is involved.
  */
 export class WorkQueue implements WorkSource, ChangeQueue {
   private readonly commands = new Map<RequestId, Command>();
   private readonly changes = new Map<RequestId, ChangeCommand>();
-  /** When `recent` is full, it becomes `older`. Deleting single entries of one large map gets slower and slower. */
+  /** When `recent` is full, it replaces `older`. That is faster than deleting the oldest entries of one large Map. */
   private recent = new Map<RequestId, Attempt>();
   private older = new Map<RequestId, Attempt>();
   private reads: WaitingRead[] = [];
@@ -38,7 +40,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     private readonly election: Election,
   ) {}
 
-  /** Starts or, with null, ends a leadership. Other kiosks will send their unanswered requests again. */
+  /** Starts a leadership, or ends it if given null. The queues are cleared, because the origins resend their requests to a new leader. */
   lead(leadership: Leadership | null): void {
     this.leadership = leadership;
     this.commands.clear();
@@ -54,6 +56,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     return this.commands.size > 0 || this.changes.size > 0;
   }
 
+  /** Queues a command, unless it is a duplicate of one that is in flight or was recently committed. */
   enqueue(command: Command): void {
     const applied = this.recent.get(command.requestId) ?? this.older.get(command.requestId);
     if (applied !== undefined && isSameAttempt(applied, command)) return;
@@ -76,10 +79,11 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     this.recent = new Map();
   }
 
+  /** Returns the next value to propose. A new version goes first, then a membership change, then a batch of commands. */
   next(): Value | null {
     const version = this.nextVersion();
     if (version !== null) return version;
-    // An old kiosk must not become a member while the version rises: it would stop at once.
+    // Admit no member while a new version is in flight. One that does not support it would stop at once.
     const change = this.leadership?.isProposingKind('version') === true ? null : this.nextChange();
     if (change !== null && 'kind' in change) return change;
     const commands: Command[] = [...(change ?? [])];
@@ -100,13 +104,14 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     this.reads.push({ id, from, begun: null });
   }
 
-  /** Takes out the reads that a majority has confirmed since they came, with their index. */
+  /** Starts a heartbeat round for new reads, and removes and returns those that a majority has confirmed. */
   takeConfirmedReads(): readonly { readonly id: RequestId; readonly from: KioskId; readonly index: Slot }[] {
     const { core, election, leadership } = this;
     if (leadership === null || this.reads.length === 0) return [];
     const fresh = leadership.isUpToDate ? this.reads.filter(({ begun }) => begun === null) : [];
     if (fresh.length > 0) {
-      // The index first, then the round: the members that answer it had promised no higher ballot when the index was taken.
+      // The index is taken before the round starts. If a majority then still has no higher promise, no other leader can have committed
+      // anything when the read arrived.
       const begun = { index: core.log.commitIndex, round: election.startRound() };
       for (const waiting of fresh) waiting.begun = begun;
     }
@@ -127,7 +132,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     return this.leadership?.isCancelling(id) === true;
   }
 
-  /** Commands of a new version may be proposed once every member supports it. The log says so first. */
+  /** Returns a version entry if all members support a newer version of commands than the log has, and otherwise null. */
   private nextVersion(): Value | null {
     const { self, supports, logVersion } = this.core.config;
     if (supports <= logVersion() || this.leadership?.changePending === true) return null;
@@ -138,7 +143,7 @@ export class WorkQueue implements WorkSource, ChangeQueue {
     return least > logVersion() && this.leadership?.isProposingKind('version') !== true ? { kind: 'version', version: least } : null;
   }
 
-  /** Sales or a hold end, and no batch on its way tells the log the time. */
+  /** Reports whether the application's deadline has passed, and no batch is in flight that would advance the log's time anyway. */
   private isDue(now: number): boolean {
     const deadline = this.core.config.deadline();
     return deadline !== null && now >= deadline && this.leadership?.isProposingKind('batch') !== true;
@@ -159,7 +164,6 @@ export class WorkQueue implements WorkSource, ChangeQueue {
   }
 }
 
-/** The same command sent again, not a client's second try with the same id. */
 function isSameAttempt(a: Attempt, b: Attempt): boolean {
   return a.kiosk === b.kiosk && a.issued === b.issued && a.at === b.at;
 }
