@@ -1,0 +1,103 @@
+/** Multi-Paxos from the outside: a counter is replicated through the crash of its leader and a change of members. */
+import { expect, test } from 'vitest';
+import { type App, type ChangeCommand, type Command, commandsIn, type Input, type Member, Replica, TICK_MS } from './index';
+
+/** The application has one command of its own. Paxos orders commands, but does not know what they mean. */
+interface Counter extends App {
+  readonly command: (Command & { readonly op: 'add'; readonly amount: number }) | ChangeCommand;
+}
+
+let now = 0;
+const nodes = new Map<number, Node>();
+/** The messages in transit, each as the function that delivers it. */
+const network: (() => void)[] = [];
+
+/** A replica does no I/O. The node around it supplies the disk and the network, and owns the counter. */
+class Node {
+  count = 0;
+  readonly self: Member;
+  readonly replica: Replica<Counter>;
+  private readonly seen = new Set<string>();
+
+  constructor(readonly id: number) {
+    this.self = { kiosk: id, incarnation: `disk-${id}`, name: `node ${id}`, host: 'localhost', port: id, priority: 0 };
+    this.replica = new Replica({ self: this.self, initialMembers: [1, 2, 3], firstRound: 0, random: () => id / 10 });
+    for (const other of nodes.values()) {
+      this.step({ type: 'connected', peer: { ...other.self, supports: 1, remembers: null } });
+      other.step({ type: 'connected', peer: { ...this.self, supports: 1, remembers: null } });
+    }
+    nodes.set(id, this);
+  }
+
+  /** Gives the replica one input, and then does what it asks: write, send, apply. */
+  step(input: Input<Counter>): void {
+    this.replica.step(now, input);
+    const { writes, messages, committed } = this.replica.take();
+    // A real node syncs `writes` to its journal here, before it sends the messages that depend on them. Ours never restarts.
+    for (const { to, message } of messages) network.push(() => nodes.get(to)?.step({ type: 'message', from: this.self, message }));
+    for (const command of committed.flatMap(({ value }) => commandsIn<Counter>(value))) {
+      // A command that was resent may be chosen twice, but must count only once.
+      if (command.op === 'add' && !this.seen.has(command.requestId)) this.count += command.amount;
+      this.seen.add(command.requestId);
+    }
+    if (committed.length > 0) this.step({ type: 'applied', slot: committed.at(-1)!.slot });
+    if (writes.length > 0) this.step({ type: 'durable', lsn: writes.at(-1)!.lsn });
+  }
+
+  add(amount: number): void {
+    this.step({ type: 'propose', command: { op: 'add', amount, requestId: `add-${amount}`, kiosk: this.id } });
+  }
+
+  change(kind: 'add' | 'remove', kiosk: number): void {
+    this.step({ type: 'propose', command: { op: 'change', change: { kind, kiosk }, requestId: `${kind}-node-${kiosk}`, kiosk: this.id } });
+  }
+
+  crash(): void {
+    nodes.delete(this.id);
+    for (const other of nodes.values()) other.step({ type: 'disconnected', kiosk: this.id });
+  }
+}
+
+/** Lets two seconds of simulated time pass, and returns the counter of every running node. */
+function settle(): number[] {
+  for (const end = now + 2_000; now < end; now += TICK_MS) {
+    for (const node of nodes.values()) node.step({ type: 'tick' });
+    while (network.length > 0) network.shift()!();
+  }
+  return [...nodes.values()].map(({ count }) => count);
+}
+
+test('a counter survives the crash of its leader and a change of members', () => {
+  // Three nodes bootstrap a cluster and elect a leader. Any node takes commands, and every node applies them.
+  const [one, two, three] = [new Node(1), new Node(2), new Node(3)];
+  three.add(1);
+  expect(settle()).toEqual([1, 1, 1]);
+  expect(three.replica.view(now).leader).toBe(1);
+
+  // The leader crashes just after proposing a command. Only node 2 gets the Accept, so nobody knows whether the command was chosen.
+  // The next leader finds it in phase 1 and has to propose it again.
+  one.add(10);
+  network.shift()!();
+  one.crash();
+  expect(two.count).toBe(1);
+  expect(settle()).toEqual([11, 11]);
+  expect(three.replica.view(now).leader).toBe(2);
+
+  // A new node replaces the dead one. The members are changed by commands in the same log, and the newcomer learns all of that log.
+  const four = new Node(4);
+  three.change('add', 4);
+  expect(settle()).toEqual([11, 11, 11]);
+  three.change('remove', 1);
+  settle();
+  expect(four.replica.view(now).members.map(({ kiosk }) => kiosk)).toEqual([2, 3, 4]);
+
+  // Two of the first three nodes are now gone, but nodes 3 and 4 are a majority of the new members.
+  two.crash();
+  four.add(100);
+  expect(settle()).toEqual([111, 111]);
+
+  // One node is not a majority, so it chooses nothing.
+  three.crash();
+  four.add(1_000);
+  expect(settle()).toEqual([111]);
+});
