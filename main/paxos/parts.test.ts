@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
-import { DivergenceCheck } from './agreement';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
+import { DivergenceCheck } from './divergence';
 import type { Election } from './election';
 import { ballot, batch, bootstrap, member, PAGE_BYTES } from './fixtures';
 import { type JournalRecord, restore } from './journal';
@@ -97,13 +97,13 @@ describe('a state hash that differs from that of a peer', () => {
     const election = { setHash: () => {}, hash: { slot: 64, hash: 'mine' } };
     for (const gone of [true, false]) {
       core.now = 1_000;
-      const agreement = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
-      agreement.onApplied(64, 'mine');
-      agreement.onStatus(two, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
-      expect(agreement.verdict()).toBeNull();
-      if (gone) agreement.onDisconnected(two);
+      const check = new DivergenceCheck(core as unknown as Core, election as unknown as Election);
+      check.onApplied(64, 'mine');
+      check.onStatus(two, { hash: { slot: 64, hash: 'other' } } as PeerStatus);
+      expect(check.verdict()).toBeNull();
+      if (gone) check.onDisconnected(two);
       core.now += 10 * HEARTBEAT_MS;
-      expect(agreement.verdict() === null).toBe(gone);
+      expect(check.verdict() === null).toBe(gone);
     }
   });
 });

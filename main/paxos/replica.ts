@@ -1,12 +1,12 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, sameBallot, ZERO_BALLOT } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
 import { Acceptor } from './acceptor';
-import { DivergenceCheck } from './agreement';
 import { Bootstrapper } from './bootstrap';
 import { CatchUp } from './catchUp';
 import { type ReplicaConfig, withDefaults } from './config';
 import { isMember, type MembershipEntry } from './configurations';
 import { Core } from './core';
+import { DivergenceCheck } from './divergence';
 import { Election } from './election';
 import type { Input, Peer, Ready } from './io';
 import { type JournalRecord, type ObservedVote, type PersistedState, restore } from './journal';
