@@ -26,10 +26,10 @@ export const bootstrapSchema = z.strictObject({
   locality: localitySchema,
   members: z.array(memberSchema).min(1).max(paxos.MEMBERS_MAX),
   events: z.array(eventSchema).min(1).max(200),
-  /** The version of commands that all founders support; by default the first. */
+  /** The version of commands that all initial members support; by default the first. */
   version: z.int().min(2).optional(),
 });
-/** Slot 1: the founders, the events, and the site's currency, time zone and place. All founders have signed it. */
+/** Slot 1: the initial members, the events, and the site's currency, time zone and place. All of them have signed it. */
 export type Bootstrap = z.infer<typeof bootstrapSchema>;
 
 /** Begins a new generation after a majority was lost for good. From the next slot on, only the recovered kiosk is a member. */
