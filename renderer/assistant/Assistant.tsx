@@ -5,7 +5,7 @@ import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
 import { routeQuery } from '../api/queries';
 import { messages, setLanguage, useLanguage } from '../messages';
-import { Segmented } from '../ui/Segmented';
+import { Segmented } from '../ui/fields';
 import { CodeStep } from './CodeStep';
 import { FileStep } from './FileStep';
 import { OptionsStep } from './OptionsStep';

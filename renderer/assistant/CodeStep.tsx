@@ -2,6 +2,7 @@ import { type FormEvent, useState } from 'react';
 import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 
 interface CodeStepProps {
@@ -41,12 +42,10 @@ export function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
       </p>
       <ErrorLine error={error} className="assistant-error" />
       <div className="assistant-actions">
-        <button type="button" className="button" onClick={onBack}>
-          {messages.assistant.back}
-        </button>
-        <button type="submit" className="button button-primary" disabled={busy || code.trim() === ''}>
-          {busy ? messages.assistant.opening : messages.assistant.open}
-        </button>
+        <Button onClick={onBack}>{messages.assistant.back}</Button>
+        <Button type="submit" kind="primary" disabled={busy || code.trim() === ''}>
+          {busy ? messages.assistant.opening : messages.common.open}
+        </Button>
       </div>
     </form>
   );

@@ -1,9 +1,11 @@
+import { useMutation } from '@tanstack/react-query';
 import { FileKey2, FolderOpen } from 'lucide-react';
 import { type DragEvent, useState } from 'react';
 import type { AssistantState, FoundFile } from '../../shared/api/assistant';
 import { call } from '../api/call';
 import { messages } from '../messages';
-import { type DisplayError, ErrorLine, toDisplayError } from '../ui/errors';
+import { Button } from '../ui/Button';
+import { ErrorLine } from '../ui/errors';
 
 interface FileStepProps {
   readonly state: AssistantState | null;
@@ -12,18 +14,17 @@ interface FileStepProps {
 
 /** Asks for the kiosk's provisioning file: from a USB stick, by drag and drop, by a dialog, or as text. */
 export function FileStep({ state, onFile }: FileStepProps) {
-  const [error, setError] = useState<DisplayError | null>(null);
   const [over, setOver] = useState(false);
-  const take = (reply: Promise<FoundFile | null>) => {
-    setError(null);
-    reply.then((file) => file !== null && onFile(file)).catch((why: unknown) => setError(toDisplayError(why)));
-  };
-  const read = (text: string) => take(call('read', text));
-  const drop = (event: DragEvent) => {
+  // `load` takes the text of a file, or null to ask for a file in the system's dialog.
+  const { mutate: load, error } = useMutation({
+    mutationFn: (text: string | null) => (text === null ? call('choose') : call('read', text)),
+    onSuccess: (file) => file !== null && onFile(file),
+  });
+  const drop = async (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
     const [file] = event.dataTransfer.files;
-    if (file !== undefined) void file.text().then(read);
+    if (file !== undefined) load(await file.text());
   };
   return (
     <section className="assistant-card" aria-labelledby="assistant-file">
@@ -36,13 +37,12 @@ export function FileStep({ state, onFile }: FileStepProps) {
           <ul className="assistant-files">
             {state.found.map((file) => (
               <li key={`${file.site}-${file.kiosk}`}>
-                <button type="button" className="button" onClick={() => onFile(file)}>
-                  <FileKey2 aria-hidden="true" />
+                <Button icon={FileKey2} onClick={() => onFile(file)}>
                   <span>
                     {messages.assistant.kiosk(file.kiosk, file.name)}
                     <small>{messages.assistant.ofSite(file.site)}</small>
                   </span>
-                </button>
+                </Button>
               </li>
             ))}
           </ul>
@@ -61,10 +61,9 @@ export function FileStep({ state, onFile }: FileStepProps) {
         onDrop={drop}
       >
         <p>{messages.assistant.drop}</p>
-        <button type="button" className="button" onClick={() => take(call('choose'))}>
-          <FolderOpen aria-hidden="true" />
+        <Button icon={FolderOpen} onClick={() => load(null)}>
           {messages.assistant.choose}
-        </button>
+        </Button>
       </div>
       <label className="assistant-field">
         <span className="label">{messages.assistant.paste}</span>
@@ -73,7 +72,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
           spellCheck={false}
           value=""
           onChange={() => undefined}
-          onPaste={(event) => read(event.clipboardData.getData('text'))}
+          onPaste={(event) => load(event.clipboardData.getData('text'))}
         />
       </label>
       <ErrorLine error={error} className="assistant-error" />

@@ -2,7 +2,9 @@ import { type FormEvent, useState } from 'react';
 import type { AssistantState, OpenedFile } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
 import { messages, useLanguage } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
+import { Checkbox } from '../ui/fields';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
 const FOLDER = '';
@@ -42,7 +44,7 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
             test.reset();
           }}
         >
-          <option value={FOLDER}>{messages.assistant.folder}</option>
+          <option value={FOLDER}>{messages.print.folder}</option>
           {named.map(({ name, label }) => (
             <option key={name} value={name}>
               {label}
@@ -52,32 +54,23 @@ export function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
       </label>
       {printer !== FOLDER && (
         <div className="assistant-test">
-          <button type="button" className="button" disabled={test.isPending} onClick={() => test.mutate(printer)}>
+          <Button disabled={test.isPending} onClick={() => test.mutate(printer)}>
             {test.isPending ? messages.assistant.printing : messages.assistant.testPrint}
-          </button>
+          </Button>
           <p role="status">{test.isSuccess ? messages.assistant.tested : ''}</p>
         </div>
       )}
-      <label className="assistant-check">
-        <input type="checkbox" checked={printsAtOnce} onChange={(event) => setPrintsAtOnce(event.target.checked)} />
-        <span>{messages.assistant.printsAtOnce}</span>
-      </label>
-      <label className="assistant-check">
-        <input type="checkbox" checked={kioskMode} onChange={(event) => setKioskMode(event.target.checked)} />
-        <span>{messages.assistant.kioskMode}</span>
-      </label>
-      <label className="assistant-check">
-        <input type="checkbox" checked={startAtLogin} onChange={(event) => setStartAtLogin(event.target.checked)} />
-        <span>{messages.assistant.startAtLogin}</span>
-      </label>
+      <Checkbox className="assistant-check" label={messages.assistant.printsAtOnce} checked={printsAtOnce} onChecked={setPrintsAtOnce} />
+      <Checkbox className="assistant-check" label={messages.assistant.kioskMode} checked={kioskMode} onChecked={setKioskMode} />
+      <Checkbox className="assistant-check" label={messages.assistant.startAtLogin} checked={startAtLogin} onChecked={setStartAtLogin} />
       <ErrorLine error={install.error ?? test.error} className="assistant-error" />
       <div className="assistant-actions">
-        <button type="button" className="button" disabled={busy} onClick={onBack}>
+        <Button disabled={busy} onClick={onBack}>
           {messages.assistant.back}
-        </button>
-        <button type="submit" className="button button-primary" disabled={busy}>
+        </Button>
+        <Button type="submit" kind="primary" disabled={busy}>
           {busy ? messages.assistant.finishing : messages.assistant.finish}
-        </button>
+        </Button>
       </div>
     </form>
   );

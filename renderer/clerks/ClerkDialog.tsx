@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
@@ -8,8 +8,9 @@ import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
+import { Checkbox, TextField } from '../ui/fields';
 
 interface ClerkDialogProps {
   /** Null for a new clerk. The caller keeps it up to date. */
@@ -31,8 +32,7 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
   const ready = name.trim() !== '' && pinReady && !busy;
 
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     if (!ready) return;
     const title = name.trim();
     const taken = [...view.session.clerks.map(({ id }) => id), 'operator'];
@@ -50,43 +50,29 @@ export function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
           };
     if (!(await run({ op: 'clerk', action }))?.ok) return;
     onClose();
-    toast(messages.clerks.saved(title));
+    toast(messages.common.saved(title));
   };
 
   return (
-    <Dialog title={clerk === null ? messages.clerks.add : messages.clerks.changeThis(clerk.name)} onClose={onClose}>
-      <form className="form form-beside" id="clerk" onSubmit={(event) => void submit(event)}>
-        <label className="field">
-          <span>{messages.setUp.name}</span>
-          <input autoComplete="off" autoCapitalize="words" maxLength={60} value={name} onChange={(typed) => setName(typed.target.value)} />
-        </label>
+    <Dialog title={clerk === null ? messages.clerks.add : messages.common.editThis(clerk.name)} onClose={onClose}>
+      <DialogForm className="form-beside" onSubmit={submit}>
+        <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
         <fieldset className="options">
           <legend className="label">{messages.clerks.may}</legend>
           {PERMISSIONS.map((permission) => (
-            <label key={permission} className="check">
-              <input
-                type="checkbox"
-                checked={permissions.includes(permission)}
-                onChange={(change) => setTouched({ ...touched, [permission]: change.target.checked })}
-              />
-              <span>{messages.clerks.permissions[permission]}</span>
-            </label>
+            <Checkbox
+              key={permission}
+              label={messages.clerks.permissions[permission]}
+              checked={permissions.includes(permission)}
+              onChecked={(checked) => setTouched({ ...touched, [permission]: checked })}
+            />
           ))}
         </fieldset>
         <PinField label={clerk === null ? messages.setUp.pin : messages.clerks.newPin} pin={pin} onPin={setPin} focused={false} />
-        {clerk !== null && (
-          <label className="check">
-            <input type="checkbox" checked={active} onChange={(change) => setActive(change.target.checked)} />
-            <span>{messages.clerks.active}</span>
-          </label>
-        )}
-      </form>
+        {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
+      </DialogForm>
       <ErrorLine error={error} />
-      <DialogActions close={messages.events.cancel} onClose={onClose}>
-        <button type="submit" form="clerk" className="button button-primary" disabled={!ready}>
-          {messages.events.save}
-        </button>
-      </DialogActions>
+      <DialogActions confirm={messages.common.save} disabled={!ready} />
       {dialog}
     </Dialog>
   );

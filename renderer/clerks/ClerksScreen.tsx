@@ -3,6 +3,8 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { EmptyState, PageHead } from '../ui/layout';
 import { ClerkDialog } from './ClerkDialog';
 
 /** The clerks of the site and their permissions. */
@@ -11,21 +13,12 @@ export function ClerksScreen({ view }: { view: KioskView }) {
   const [editing, setEditing] = useState<{ readonly id?: string } | null>(null);
   return (
     <div className="page clerks">
-      <div className="page-head">
-        <h2>{messages.clerks.title}</h2>
-        <div className="page-actions">
-          <button type="button" className="button button-primary" onClick={() => setEditing({})}>
-            <UserPlus aria-hidden="true" />
-            {messages.clerks.add}
-          </button>
-        </div>
-      </div>
-      {view.session.clerks.length === 0 && (
-        <div className="empty">
-          <h3>{messages.clerks.none}</h3>
-          <p>{messages.setUp.text}</p>
-        </div>
-      )}
+      <PageHead title={messages.nav.clerks}>
+        <Button kind="primary" icon={UserPlus} onClick={() => setEditing({})}>
+          {messages.clerks.add}
+        </Button>
+      </PageHead>
+      {view.session.clerks.length === 0 && <EmptyState title={messages.clerks.none} hint={messages.setUp.text} />}
       <ul className="clerk-cards">
         {view.session.clerks.map((clerk) => (
           <li
@@ -39,15 +32,9 @@ export function ClerksScreen({ view }: { view: KioskView }) {
               <h3>{clerk.name}</h3>
               <p>{clerk.active ? permissionsText(clerk) : messages.clerks.inactive}</p>
             </div>
-            <button
-              type="button"
-              className="button"
-              aria-label={messages.clerks.changeThis(clerk.name)}
-              onClick={() => setEditing({ id: clerk.id })}
-            >
-              <KeyRound aria-hidden="true" />
-              {messages.clerks.change}
-            </button>
+            <Button icon={KeyRound} aria-label={messages.common.editThis(clerk.name)} onClick={() => setEditing({ id: clerk.id })}>
+              {messages.common.edit}
+            </Button>
           </li>
         ))}
       </ul>

@@ -2,6 +2,7 @@ import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/commands/commandLine';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
@@ -55,7 +56,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   return (
     <div className="console">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <div ref={output} className="console-output" role="log" aria-label={messages.commandConsole.title} tabIndex={0}>
+      <div ref={output} className="console-output" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
@@ -84,9 +85,9 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
           }}
           onKeyDown={recall}
         />
-        <button type="submit" className="button button-primary" disabled={line.text.trim() === ''}>
+        <Button type="submit" kind="primary" disabled={line.text.trim() === ''}>
           {messages.commandConsole.run}
-        </button>
+        </Button>
       </form>
     </div>
   );

@@ -31,20 +31,20 @@ export function useConsole(visible: boolean): ConsoleLog {
   }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   const counter = useRef(0);
-  const run = useCallback((line: string) => {
+  const run = useCallback(async (line: string) => {
     counter.current += 1;
     const key = counter.current;
     const end = (text: string, ok: boolean) =>
       setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, text, ok } : entry)));
     setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-OUTPUTS_MAX));
-    call('console', line).then(
-      ({ text, ok, requestId }) => {
-        end(text, ok);
-        // Otherwise the outcome appears under Messages.
-        if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
-      },
-      (error: unknown) => end(toDisplayError(error).format(), false),
-    );
+    try {
+      const { text, ok, requestId } = await call('console', line);
+      end(text, ok);
+      // If another screen is open, the outcome appears under Messages instead.
+      if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
+    } catch (error) {
+      end(toDisplayError(error).format(), false);
+    }
   }, []);
   return { entries, run };
 }

@@ -1,5 +1,5 @@
 import { CalendarX, Plus, X } from 'lucide-react';
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { byDate } from '../../shared/domain/eventTimes';
@@ -8,8 +8,10 @@ import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
+import { Checkbox, TextField } from '../ui/fields';
 import { usesDecimalComma } from '../ui/format';
 import { CATEGORIES_MAX, type CategoryForm, type EventForm, newFormLike, type TIMES, toEventAction, toEventForm } from './eventForm';
 
@@ -47,8 +49,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     <DateField label={messages.events.times[time]} timeZone={timeZone} value={form[time]} onValue={(value) => set({ [time]: value })} />
   );
 
-  const submit = async (submitted: FormEvent) => {
-    submitted.preventDefault();
+  const submit = async () => {
     const result = toEventAction(
       form,
       event,
@@ -67,33 +68,27 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
     }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
     onClose();
-    toast(messages.events.saved(form.name.trim()));
+    toast(messages.common.saved(form.name.trim()));
   };
 
   return (
-    <Dialog title={event === null ? messages.events.create : messages.events.changeThis(event.name)} onClose={onClose}>
-      <form className="form event-form" id="event" onSubmit={(submitted) => void submit(submitted)}>
-        <label className="field">
-          <span>{messages.events.name}</span>
-          <input
-            autoComplete="off"
-            autoCapitalize="words"
-            maxLength={120}
-            value={form.name}
-            onChange={(typed) => set({ name: typed.target.value })}
-          />
-        </label>
+    <Dialog title={event === null ? messages.events.create : messages.common.editThis(event.name)} onClose={onClose}>
+      <DialogForm className="event-form" onSubmit={submit}>
+        <TextField
+          label={messages.common.name}
+          autoCapitalize="words"
+          maxLength={120}
+          value={form.name}
+          onValue={(value) => set({ name: value })}
+        />
         <div className="form-pair">
           {timeField('starts')}
-          <label className="field">
-            <span>{messages.events.capacity}</span>
-            <input
-              inputMode="numeric"
-              autoComplete="off"
-              value={form.capacity}
-              onChange={(typed) => set({ capacity: typed.target.value })}
-            />
-          </label>
+          <TextField
+            label={messages.events.capacity}
+            inputMode="numeric"
+            value={form.capacity}
+            onValue={(value) => set({ capacity: value })}
+          />
         </div>
         {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
         <fieldset className="category-rows">
@@ -139,9 +134,8 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
             </div>
           ))}
           {form.categories.length < CATEGORIES_MAX && (
-            <button
-              type="button"
-              className="button"
+            <Button
+              icon={Plus}
               onClick={() =>
                 set({
                   categories: [
@@ -151,9 +145,8 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 })
               }
             >
-              <Plus aria-hidden="true" />
               {messages.events.addCategory}
-            </button>
+            </Button>
           )}
         </fieldset>
         <div className="form-pair">
@@ -161,10 +154,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           {timeField('salesEnd')}
         </div>
         <p className="hint">{messages.events.timesHint(timeZone)}</p>
-        <label className="check">
-          <input type="checkbox" checked={form.reentry} onChange={(change) => set({ reentry: change.target.checked })} />
-          <span>{messages.events.reentry}</span>
-        </label>
+        <Checkbox label={messages.events.reentry} checked={form.reentry} onChecked={(checked) => set({ reentry: checked })} />
         <label className="event-keep">
           <span>{messages.reserve.keep.before}</span>
           <input
@@ -181,18 +171,14 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           </span>
         </label>
         {event !== null && event.cancelled !== true && (
-          <button type="button" className="button event-cancel" onClick={() => onCancel(event)}>
-            <CalendarX aria-hidden="true" />
+          <Button icon={CalendarX} className="event-cancel" onClick={() => onCancel(event)}>
             {messages.events.cancelEvent}
-          </button>
+          </Button>
         )}
-      </form>
+      </DialogForm>
       <ErrorLine error={error} />
-      <DialogActions close={messages.events.cancel} onClose={onClose}>
+      <DialogActions confirm={messages.common.save} disabled={busy}>
         <p className="hint event-prices">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</p>
-        <button type="submit" form="event" className="button button-primary" disabled={busy}>
-          {messages.events.save}
-        </button>
       </DialogActions>
       {dialog}
     </Dialog>

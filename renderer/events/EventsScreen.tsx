@@ -10,9 +10,11 @@ import { stockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { formatFullDate, formatMoney, formatNumber } from '../ui/format';
+import { EmptyState, PageHead } from '../ui/layout';
 import { EventDialog } from './EventDialog';
 
 const MS_PER_MINUTE = 60_000;
@@ -45,21 +47,12 @@ export function EventsScreen({ view }: { view: KioskView }) {
     ));
   return (
     <div className="page events-page">
-      <div className="page-head">
-        <h2>{messages.events.title}</h2>
-        <div className="page-actions">
-          <button type="button" className="button button-primary" onClick={() => setEditing('new')}>
-            <CalendarPlus aria-hidden="true" />
-            {messages.events.create}
-          </button>
-        </div>
-      </div>
-      {view.events.length === 0 && (
-        <div className="empty">
-          <h3>{messages.sell.noEvents}</h3>
-          <p>{messages.events.noneHint}</p>
-        </div>
-      )}
+      <PageHead title={messages.events.title}>
+        <Button kind="primary" icon={CalendarPlus} onClick={() => setEditing('new')}>
+          {messages.events.create}
+        </Button>
+      </PageHead>
+      {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={messages.events.noneHint} />}
       <ul className="event-cards">{cards(coming)}</ul>
       {past.length > 0 && (
         <details className="past-events">
@@ -106,11 +99,12 @@ function EndingDialog({ ending: { kind, event }, onEnd, onClose }: { ending: End
   return (
     <Dialog title={closes ? messages.events.closeTitle(event.name) : messages.events.cancelTitle(event.name)} onClose={onClose}>
       <p>{closes ? messages.events.closeText : messages.events.cancelText(event.sold)}</p>
-      <DialogActions close={closes ? messages.events.cancel : messages.events.keep} onClose={onClose}>
-        <button type="button" className="button button-danger" onClick={onEnd}>
-          {closes ? messages.events.close : messages.events.cancelEvent}
-        </button>
-      </DialogActions>
+      <DialogActions
+        close={closes ? messages.common.cancel : messages.events.keep}
+        confirm={closes ? messages.events.close : messages.events.cancelEvent}
+        danger
+        onConfirm={onEnd}
+      />
     </Dialog>
   );
 }
@@ -157,20 +151,17 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
         ))}
       </ul>
       <div className="event-card-actions">
-        <button type="button" className="button" aria-label={messages.events.changeThis(event.name)} onClick={onEdit}>
-          <Pencil aria-hidden="true" />
-          {messages.events.change}
-        </button>
+        <Button icon={Pencil} aria-label={messages.common.editThis(event.name)} onClick={onEdit}>
+          {messages.common.edit}
+        </Button>
         {event.cancelled ? null : event.open ? (
-          <button type="button" className="button" aria-label={messages.events.closeThis(event.name)} onClick={onClose}>
-            <CircleSlash aria-hidden="true" />
+          <Button icon={CircleSlash} aria-label={messages.events.closeThis(event.name)} onClick={onClose}>
             {messages.events.close}
-          </button>
+          </Button>
         ) : (
-          <button type="button" className="button button-primary" aria-label={messages.events.openThis(event.name)} onClick={onOpen}>
-            <Play aria-hidden="true" />
+          <Button kind="primary" icon={Play} aria-label={messages.events.openThis(event.name)} onClick={onOpen}>
             {messages.events.open}
-          </button>
+          </Button>
         )}
       </div>
     </li>

@@ -1,4 +1,4 @@
-import { type FormEvent, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Permission } from '../../shared/constants';
@@ -6,8 +6,9 @@ import { send } from '../api/call';
 import { useRoute } from '../api/queries';
 import { PinField } from '../input/PinField';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, refusalError } from '../ui/errors';
+import { SelectField } from '../ui/fields';
 
 interface ApprovalDialogProps {
   readonly request: PageRequest;
@@ -33,8 +34,7 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
     closed.current = true;
     if (!busy) onEnd(null);
   };
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     setBusy(true);
     setError(null);
     const response = await send(request, { clerk, pin });
@@ -49,33 +49,23 @@ export function ApprovalDialog({ request, needs, texts = messages.approval, onEn
       {approvers.length === 0 ? (
         <p>{messages.approval.nobody}</p>
       ) : (
-        <form className="form" id="approval" onSubmit={(event) => void submit(event)}>
+        <DialogForm onSubmit={submit}>
           <div className="form-pair">
             <div className="form-side">
               <p>{texts.text}</p>
-              <label className="field">
-                <span>{messages.approval.who}</span>
-                <select value={clerk} onChange={(change) => setChosen(change.target.value)}>
-                  {approvers.map(({ id, name }) => (
-                    <option key={id} value={id}>
-                      {name}
-                    </option>
-                  ))}
-                </select>
-              </label>
+              <SelectField
+                label={messages.approval.who}
+                value={clerk}
+                options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
+                onChange={setChosen}
+              />
               <ErrorLine error={error} />
             </div>
             <PinField label={messages.approval.pin} pin={pin} onPin={setPin} disabled={busy} />
           </div>
-        </form>
+        </DialogForm>
       )}
-      <DialogActions close={messages.approval.cancel} onClose={close}>
-        {approvers.length > 0 && (
-          <button type="submit" form="approval" className="button button-primary" disabled={busy || pin === ''}>
-            {texts.allow}
-          </button>
-        )}
-      </DialogActions>
+      <DialogActions confirm={approvers.length > 0 ? texts.allow : undefined} disabled={busy || pin === ''} />
     </Dialog>
   );
 }

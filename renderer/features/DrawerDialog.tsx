@@ -1,9 +1,10 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
+import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
@@ -27,8 +28,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const moves = step !== 'open';
   const ready = !busy && (!moves || (cents > 0 && reason.trim() !== ''));
   const texts = messages.shift.steps[step];
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     if (!ready) return;
     const action = step === 'open' ? { kind: step, float: cents } : { kind: step, cents, reason: reason.trim() };
     if (!(await run({ op: 'shift', action }))?.ok) return;
@@ -39,21 +39,12 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p>{texts.text}</p>
-      <form className="form form-beside" id="drawer" onSubmit={submit}>
-        {moves && (
-          <label className="field">
-            <span>{messages.shift.reason}</span>
-            <input autoComplete="off" maxLength={200} value={reason} onChange={(typed) => setReason(typed.target.value)} />
-          </label>
-        )}
+      <DialogForm className="form-beside" onSubmit={submit}>
+        {moves && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
         <AmountPad label={texts.amount} cents={cents} currency={view.site.currency} onCents={setCents} />
         <ErrorLine error={error} />
-      </form>
-      <DialogActions close={messages.shift.cancel} onClose={onClose}>
-        <button type="submit" form="drawer" className="button button-primary" disabled={!ready}>
-          {texts.done}
-        </button>
-      </DialogActions>
+      </DialogForm>
+      <DialogActions confirm={texts.done} disabled={!ready} />
       {dialog}
     </Dialog>
   );

@@ -1,16 +1,12 @@
 import { messages } from '../messages';
-import { Dialog } from '../ui/Dialog';
+import { Dialog, DialogActions } from '../ui/Dialog';
 
 /** Replaces a dialog that needs the log while the kiosk sells alone, so that nobody counts or pays out money in vain. */
 export function OfflineDialog({ title, onClose }: { title: string; onClose: () => void }) {
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="dialog-warning">{messages.reserve.notNow}</p>
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {messages.openSales.close}
-        </button>
-      </div>
+      <DialogActions close={messages.common.close} />
     </Dialog>
   );
 }

@@ -1,37 +1,17 @@
 import type { EventState } from '../../shared/api/responses';
 import { byDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
+import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
 
-/** The value of the first option, which leaves nothing out. */
+/** The value of the option that filters nothing out. */
 export const ALL = '';
 
-interface PickerProps {
-  readonly label: string;
-  readonly value: string;
-  readonly onValue: (value: string) => void;
-  /** The first option. */
-  readonly all?: string;
-  readonly children: readonly { readonly value: string; readonly label: string }[];
-}
-
-/** A list to choose one from, for example an event. */
-export function Picker({ label, value, onValue, all, children }: PickerProps) {
-  return (
-    <label className="field picker">
-      <span>{label}</span>
-      <select value={value} onChange={(change) => onValue(change.target.value)}>
-        {all !== undefined && <option value={ALL}>{all}</option>}
-        {children.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.label}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+/** A drop-down list in a toolbar. If `all` is given, it is the label of a first option with the value `ALL`. */
+export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?: string }) {
+  return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
 /** Events as options, the next one first. */
-export function eventOptions(events: readonly EventState[]): PickerProps['children'] {
+export function eventOptions(events: readonly EventState[]): readonly Option[] {
   return byDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }

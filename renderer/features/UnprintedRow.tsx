@@ -2,6 +2,7 @@ import { Printer } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { saleText, soldText } from './orderText';
 
@@ -33,19 +34,13 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
         {away && <span className="open-warning">{messages.print.away}</span>}
         {claimed && <span className="open-warning">{messages.openSales.unfinished}</span>}
         <span className="quiet">
-          {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.header.kiosk(sale.kiosk)}
+          {formatTimestamp(sale.at, view.site.timeZone)} · {sale.clerk} · {messages.common.kiosk(sale.kiosk)}
         </span>
       </div>
       <div className="open-actions">
-        <button
-          type="button"
-          className="button button-primary"
-          aria-label={messages.openSales.printSale(sale.sale)}
-          onClick={() => onPrint(sale.sale)}
-        >
-          <Printer aria-hidden="true" />
-          {messages.openSales.print}
-        </button>
+        <Button kind="primary" icon={Printer} aria-label={messages.openSales.printSale(sale.sale)} onClick={() => onPrint(sale.sale)}>
+          {messages.common.print}
+        </Button>
       </div>
     </li>
   );

@@ -1,11 +1,12 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { MAX_REASON_LETTERS } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, messageError } from '../ui/errors';
+import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
@@ -56,8 +57,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
   const ready = reason.trim() !== '' && chosen.length > 0;
   const terms = `${sale.payment.kind} ${left}`;
   const [knownTerms, setKnownTerms] = useState(terms);
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     if (!ready || busy) return;
     setKnownTerms(terms);
     // The dialog follows the log, but the clerk may have counted out the old amount already.
@@ -84,10 +84,10 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
         {used === 0 && messages.voiding.text}
       </p>
       {used > 0 && <p className="dialog-warning">{messages.voiding.used(used)}</p>}
-      <form className="form" id="void" onSubmit={(event) => void submit(event)}>
+      <DialogForm onSubmit={submit}>
         {tickets.length > 1 && <TicketChoice tickets={tickets} kept={kept} onKept={setKept} />}
         <fieldset className="options">
-          <legend className="label">{messages.voiding.reason}</legend>
+          <legend className="label">{messages.common.reason}</legend>
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
@@ -97,17 +97,15 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
             );
           })}
         </fieldset>
-        <label className="field">
-          <span>{messages.voiding.words}</span>
-          <input autoComplete="off" maxLength={MAX_REASON_LETTERS} value={reason} onChange={(typed) => setReason(typed.target.value)} />
-        </label>
+        <TextField label={messages.voiding.words} maxLength={MAX_REASON_LETTERS} value={reason} onValue={setReason} />
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
-      </form>
-      <DialogActions close={messages.voiding.keep} onClose={onClose}>
-        <button type="submit" form="void" className="button button-danger" disabled={busy || !ready}>
-          {chosen.length === tickets.length ? messages.voiding.do : messages.voiding.some(chosen.length)}
-        </button>
-      </DialogActions>
+      </DialogForm>
+      <DialogActions
+        close={messages.voiding.keep}
+        confirm={chosen.length === tickets.length ? messages.voiding.do : messages.voiding.some(chosen.length)}
+        danger
+        disabled={busy || !ready}
+      />
       {dialog}
     </Dialog>
   );

@@ -46,3 +46,8 @@ export function saleText(sale: string, items: readonly { readonly event: string 
 export function severalEvents(items: readonly { readonly event: string }[]): boolean {
   return items.some(({ event }) => event !== items[0]?.event);
 }
+
+/** Returns the name of the clerk or event with this id, or the id itself if the list does not have it. */
+export function findName(list: readonly { readonly id: string; readonly name: string }[], id: string): string {
+  return list.find((item) => item.id === id)?.name ?? id;
+}

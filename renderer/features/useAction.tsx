@@ -57,20 +57,19 @@ export function useUnwatchedActions(): readonly ActionView[] {
 export async function acknowledge(id: string, seen?: Promise<unknown>): Promise<void> {
   updateWatches((watch) => watch.id === id, { id, owner: null, fingerprint: '' });
   await seen;
-  await call('acknowledge', id).then(
-    (rest) => queryClient.setQueryData(['actions'], rest),
-    () => undefined,
-  );
+  const remaining = await call('acknowledge', id).catch(() => null);
+  if (remaining !== null) queryClient.setQueryData(['actions'], remaining);
   updateWatches((watch) => watch.id === id);
 }
 
 /** Resolves at the next touch or key. A clerk may have walked away from a delayed action, so only then is its outcome seen. */
-function nextInput(): Promise<void> {
+async function nextInput(): Promise<void> {
   const listening = new AbortController();
-  return new Promise<void>((resolve) => {
+  await new Promise<void>((resolve) => {
     for (const type of ['pointerdown', 'keydown'])
       window.addEventListener(type, () => resolve(), { capture: true, signal: listening.signal });
-  }).then(() => listening.abort());
+  });
+  listening.abort();
 }
 
 export function newRequestId(): string {
@@ -155,7 +154,7 @@ export function useAction(onDetach?: () => void): Action {
     ) : (
       <Dialog title={messages.actions.checking} onClose={leave}>
         <p role="status">{checkingText()}</p>
-        <DialogActions close={messages.actions.detach} onClose={leave} />
+        <DialogActions close={messages.actions.detach} />
       </Dialog>
     );
   return { run, detach, busy: own.length > 0, delayed: late[0] ?? null, error, setError, dialog, approval };

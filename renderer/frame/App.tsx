@@ -26,6 +26,7 @@ import { ExitButton } from '../sign-in/ExitButton';
 import { SetUpDialog } from '../sign-in/SetUpDialog';
 import { SignInScreen } from '../sign-in/SignInScreen';
 import { useAutoLock } from '../sign-in/useAutoLock';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorCode, KioskIdContext, messageError, toDisplayError } from '../ui/errors';
 import { DemoBar, firstScreen } from './DemoBar';
@@ -57,9 +58,9 @@ export function App() {
     return (
       <Notice kind="waiting" title={messages.state.cantStart} text={error.format()}>
         {error.code !== null && <ErrorCode code={error.code} />}
-        <button type="button" className="button button-primary" onClick={() => window.close()}>
-          {messages.state.close}
-        </button>
+        <Button kind="primary" onClick={() => window.close()}>
+          {messages.common.close}
+        </Button>
       </Notice>
     );
   return <Notice kind="loading" title={messages.state.loading} />;

@@ -1,4 +1,4 @@
-import { Banknote, Lock, LogOut, Settings2 } from 'lucide-react';
+import { Banknote, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { messages } from '../messages';
@@ -14,51 +14,34 @@ interface ClerkMenuProps {
 
 /** The menu of the signed-in clerk: drawer, lock, sign out, language and looks. */
 export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
-  const leave = (act: () => void) => () => {
-    onClose();
-    act();
-  };
-  return (
-    <Dialog
-      title={session.state === 'signed_in' && session.clerk !== null ? session.clerk.name : messages.clerkMenu.title}
-      onClose={onClose}
+  const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
+    <button
+      type="button"
+      className="menu-item"
+      onClick={() => {
+        onClose();
+        onSelect();
+      }}
     >
+      <Icon aria-hidden="true" />
+      <span className="row-text">
+        <strong>{title}</strong>
+        {hint !== null && <span>{hint}</span>}
+      </span>
+    </button>
+  );
+  const texts = messages.clerkMenu;
+  const signedIn = session.state === 'signed_in';
+  const shift = session.shift === null ? texts.noShift : texts.shift(session.shift.shift);
+  return (
+    <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
       <div className="menu">
-        {screensFor(session).includes('shift') && (
-          <button type="button" className="menu-item" onClick={leave(onShift)}>
-            <Banknote aria-hidden="true" />
-            <span className="row-text">
-              <strong>{messages.clerkMenu.toShift}</strong>
-              <span>{session.shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(session.shift.shift)}</span>
-            </span>
-          </button>
-        )}
-        {session.state === 'signed_in' && (
-          <>
-            <button type="button" className="menu-item" onClick={leave(() => notify('lock'))}>
-              <Lock aria-hidden="true" />
-              <span className="row-text">
-                <strong>{messages.clerkMenu.lock}</strong>
-                <span>{messages.clerkMenu.lockHint}</span>
-              </span>
-            </button>
-            <button type="button" className="menu-item" onClick={leave(() => notify('signOut'))}>
-              <LogOut aria-hidden="true" />
-              <span className="row-text">
-                <strong>{messages.clerkMenu.signOut}</strong>
-                <span>{messages.clerkMenu.signOutHint}</span>
-              </span>
-            </button>
-          </>
-        )}
-        <button type="button" className="menu-item" onClick={leave(onSettings)}>
-          <Settings2 aria-hidden="true" />
-          <span className="row-text">
-            <strong>{messages.clerkMenu.looks}</strong>
-          </span>
-        </button>
+        {screensFor(session).includes('shift') && item(Banknote, messages.shift.title, shift, onShift)}
+        {signedIn && item(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
+        {signedIn && item(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
+        {item(Settings2, messages.settings.title, null, onSettings)}
       </div>
-      <DialogActions close={messages.clerkMenu.close} onClose={onClose} />
+      <DialogActions close={messages.common.close} />
     </Dialog>
   );
 }

@@ -49,11 +49,7 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
       {crashing && (
         <Dialog title={demo.crashTitle(view.kiosk.id)} onClose={() => setCrashing(false)}>
           <p>{demo.crashText}</p>
-          <DialogActions close={messages.kiosks.cancel} onClose={() => setCrashing(false)}>
-            <button type="button" className="button button-danger" onClick={() => notify('execute', { op: 'exit' })}>
-              {demo.crash.name}
-            </button>
-          </DialogActions>
+          <DialogActions confirm={demo.crash.name} danger onConfirm={() => notify('execute', { op: 'exit' })} />
         </Dialog>
       )}
     </aside>

@@ -33,7 +33,7 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
     <header className="header">
       <div className="identity">
         <h1 className="identity-name">
-          <span className="unseen">{messages.header.kiosk(view.kiosk.id)}, </span>
+          <span className="unseen">{messages.common.kiosk(view.kiosk.id)}, </span>
           {view.kiosk.name}
         </h1>
         <p className="identity-place">{view.site.place || view.site.id}</p>
@@ -62,7 +62,7 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
           </span>
         </button>
       ) : (
-        <button type="button" className="icon-button" aria-label={messages.settings.open} onClick={() => setOpen('settings')}>
+        <button type="button" className="icon-button" aria-label={messages.settings.title} onClick={() => setOpen('settings')}>
           <Settings2 aria-hidden="true" />
         </button>
       )}

@@ -2,6 +2,7 @@ import { Hourglass, LoaderCircle, OctagonAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Component } from 'react';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorCode } from '../ui/errors';
 import { capitalize } from '../ui/format';
 
@@ -46,9 +47,9 @@ export class CrashScreen extends Component<CrashScreenProps, { readonly crashed:
     return (
       <Notice kind="problem" title={messages.state.crashed}>
         <ErrorCode code="page_crashed" />
-        <button type="button" className="button button-primary" onClick={() => window.location.reload()}>
+        <Button kind="primary" onClick={() => window.location.reload()}>
           {messages.state.reload}
-        </button>
+        </Button>
       </Notice>
     );
   }

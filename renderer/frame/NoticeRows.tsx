@@ -1,5 +1,6 @@
 import { Bell, ChevronRight, Hourglass, OctagonAlert } from 'lucide-react';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorCode } from '../ui/errors';
 import { type NoticeItem, noticeText } from './notices';
 
@@ -43,9 +44,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
           {noticeText(notice)} {code !== undefined && <ErrorCode code={code} />}
         </span>
         {action !== undefined && (
-          <button
-            type="button"
-            className="button"
+          <Button
             disabled={action.disabled}
             onClick={() => {
               onDone();
@@ -53,7 +52,7 @@ export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]
             }}
           >
             {action.label}
-          </button>
+          </Button>
         )}
       </div>
     );

@@ -4,8 +4,9 @@ import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { useSettings } from '../api/useSettings';
 import { messages, useLanguage } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
-import { Segmented } from '../ui/Segmented';
+import { Segmented, toOptions } from '../ui/fields';
 
 const LOCK_MINUTES = [1, 5, 15, 0] as const;
 const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
@@ -25,7 +26,7 @@ export function SettingsDialog({ session, onClose }: { session: SessionView; onC
       <Segmented
         label={messages.theme.label}
         value={theme}
-        options={THEMES.map((value) => ({ value, label: messages.theme[value] }))}
+        options={toOptions(THEMES, messages.theme)}
         onChange={(next) => change({ theme: next })}
       />
       {allows(session, ['clerks']) && (
@@ -40,14 +41,14 @@ export function SettingsDialog({ session, onClose }: { session: SessionView; onC
         <Segmented
           label={messages.settings.sound}
           value={sound ? 'on' : 'off'}
-          options={(['on', 'off'] as const).map((value) => ({ value, label: messages.settings.sounds[value] }))}
+          options={toOptions(['on', 'off'] as const, messages.settings.sounds)}
           onChange={(next) => change({ sound: next === 'on' })}
         />
       )}
       <div className="dialog-actions">
-        <button type="button" className="button button-primary" onClick={onClose}>
-          {messages.settings.close}
-        </button>
+        <Button kind="primary" onClick={onClose}>
+          {messages.common.done}
+        </Button>
       </div>
     </Dialog>
   );

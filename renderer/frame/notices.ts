@@ -154,6 +154,6 @@ export function useReportNotices(last: Report | null): readonly NoticeItem[] {
     kind: report.notes.length === 0 ? 'note' : 'waiting',
     title: messages.reserve.reported(report.sales),
     text: notesText(report.notes) || null,
-    action: { label: messages.openSales.seen, run: () => dismiss(report) },
+    action: { label: messages.common.ok, run: () => dismiss(report) },
   }));
 }

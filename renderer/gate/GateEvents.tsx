@@ -33,11 +33,10 @@ export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
       <Picker
         label={messages.gate.events}
         value={gate ?? ALL}
-        onValue={(event) => onGate(event === ALL ? null : event)}
+        onChange={(event) => onGate(event === ALL ? null : event)}
         all={messages.gate.today}
-      >
-        {eventOptions(view.events)}
-      </Picker>
+        options={eventOptions(view.events)}
+      />
       <ul data-testid="gate-events">
         {events.map((event) => (
           <li key={event.id}>

@@ -12,8 +12,9 @@ import { acknowledge, useAction, useUnwatchedActions } from '../features/useActi
 import { singleTap } from '../input/touch';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Segmented } from '../ui/fields';
 import { formatTime } from '../ui/format';
-import { Segmented } from '../ui/Segmented';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
@@ -76,12 +77,11 @@ export function GateScreen({ view }: { view: KioskView }) {
   const undo = async ({ code: read, response: done }: Scan) => {
     const isOut = done.ok && done.op === 'admit' && done.action === 'out';
     const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };
-    await show(
-      read,
-      action
-        .run(request)
-        .then((first) => (first?.ok === false && first.reason === 'too_late' ? action.run({ ...request, manager: true }) : first)),
-    );
+    const runAsClerkOrManager = async () => {
+      const first = await action.run(request);
+      return first?.ok === false && first.reason === 'too_late' ? action.run({ ...request, manager: true }) : first;
+    };
+    await show(read, runAsClerkOrManager());
   };
 
   return (
@@ -102,9 +102,9 @@ export function GateScreen({ view }: { view: KioskView }) {
             />
           </span>
         </label>
-        <button type="submit" className="button button-primary" disabled={code.trim() === ''}>
+        <Button type="submit" kind="primary" disabled={code.trim() === ''}>
           {messages.gate.check}
-        </button>
+        </Button>
         <Segmented
           label={messages.gate.mode}
           value={mode}
@@ -119,7 +119,7 @@ export function GateScreen({ view }: { view: KioskView }) {
       <div className="gate-columns">
         <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
           {action.busy ? (
-            <Verdict tone="wait" title={messages.gate.asking} text={messages.gate.askingText} />
+            <Verdict tone="wait" title={messages.actions.checking} text={messages.result.sellingHint} />
           ) : last === undefined ? (
             <Verdict tone="wait" title={messages.gate.ready} text={messages.gate.readyText} />
           ) : (
@@ -127,15 +127,13 @@ export function GateScreen({ view }: { view: KioskView }) {
           )}
         </section>
         <section className="gate-earlier" aria-label={messages.gate.earlier}>
-          <button
-            type="button"
-            className="button"
+          <Button
+            icon={Undo2}
             disabled={action.busy || last === undefined || !isUndoable(last.response)}
             onClick={() => last && void undo(last)}
           >
-            <Undo2 aria-hidden="true" />
             {messages.gate.undo}
-          </button>
+          </Button>
           <DelayedScans />
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
@@ -168,14 +166,10 @@ function DelayedScans() {
         {scans.map(({ command: { requestId, number }, response }) => (
           <li key={requestId} className={`gate-row gate-row-${response === null ? 'warn' : verdictTone(response)}`}>
             <span>
-              {response === null ? messages.gate.asking : verdictTitle(response)} · {messages.result.numbers(String(number))}
+              {response === null ? messages.actions.checking : verdictTitle(response)} · {messages.result.numbers(String(number))}
               {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
             </span>
-            {response !== null && (
-              <button type="button" className="button" onClick={singleTap(() => void acknowledge(requestId))}>
-                {messages.openSales.seen}
-              </button>
-            )}
+            {response !== null && <Button onClick={singleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}
           </li>
         ))}
       </ul>

@@ -2,6 +2,7 @@ import { CircleCheckBig, CircleX, ScanLine, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorText, refusalError } from '../ui/errors';
 import { formatTimestamp } from '../ui/format';
@@ -78,7 +79,7 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
   const title = verdictTitle(response);
   if (response.ok) {
     if (response.op !== 'admit' && response.op !== 'verify') return null;
-    const event = view.events.find(({ id }) => id === response.event)?.name ?? response.event;
+    const event = findName(view.events, response.event);
     const unknown = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
     const detail = response.unreported ? { detail: messages.reserve.atGate } : unknown;
     const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
@@ -99,7 +100,7 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
   const hint = response.op === 'admit' && response.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
   if (earlier === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} {...hint} />;
   const { at, kiosk, clerk } = earlier;
-  const name = view.session.clerks.find(({ id }) => id === clerk)?.name ?? clerk;
+  const name = findName(view.session.clerks, clerk);
   const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;
   const format = () => describe(formatTimestamp(at, view.site.timeZone), kiosk, name);
   return <Verdict tone={tone} title={title} text={<ErrorText error={{ ...error, format }} />} />;

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/domain/day';
@@ -8,8 +8,9 @@ import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
+import { SelectField, TextField } from '../ui/fields';
 
 /** Asks how many tickets to hold, for whom and until when. */
 export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
@@ -26,8 +27,7 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(n) ? Number(n) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
-  const submit = async (submitted: FormEvent) => {
-    submitted.preventDefault();
+  const submit = async () => {
     if (!ready) return;
     const action = { kind: 'make', event, n: count, for: name.trim(), until: isoAtSite(until, timeZone) } as const;
     if ((await run({ op: 'hold', action }))?.ok) onClose();
@@ -35,47 +35,24 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
   return (
     <Dialog title={messages.holds.make} onClose={onClose}>
       <p>{messages.holds.text}</p>
-      <form className="form" id="hold" onSubmit={submit}>
+      <DialogForm onSubmit={submit}>
         <div className="form-pair">
-          <label className="field">
-            <span>{messages.holds.name}</span>
-            <input
-              autoComplete="off"
-              autoCapitalize="words"
-              maxLength={HOLDER_LETTERS_MAX}
-              value={name}
-              onChange={(typed) => setName(typed.target.value)}
-            />
-          </label>
-          <label className="field">
-            <span>{messages.sell.quantity}</span>
-            <input inputMode="numeric" autoComplete="off" value={n} onChange={(typed) => setN(typed.target.value)} />
-          </label>
-          <label className="field">
-            <span>{messages.sales.event}</span>
-            <select
-              value={event}
-              onChange={(chosen) => {
-                setEvent(chosen.target.value);
-                setUntil(undefined);
-              }}
-            >
-              {events.map((other) => (
-                <option key={other.id} value={other.id}>
-                  {other.name}
-                </option>
-              ))}
-            </select>
-          </label>
+          <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LETTERS_MAX} value={name} onValue={setName} />
+          <TextField label={messages.sell.quantity} inputMode="numeric" value={n} onValue={setN} />
+          <SelectField
+            label={messages.sales.event}
+            value={event}
+            options={events.map((other) => ({ value: other.id, label: other.name }))}
+            onChange={(id) => {
+              setEvent(id);
+              setUntil(undefined);
+            }}
+          />
           <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <ErrorLine error={error} />
-      </form>
-      <DialogActions close={messages.shift.cancel} onClose={onClose}>
-        <button type="submit" form="hold" className="button button-primary" disabled={!ready}>
-          {messages.holds.do}
-        </button>
-      </DialogActions>
+      </DialogForm>
+      <DialogActions confirm={messages.holds.do} disabled={!ready} />
       {dialog}
     </Dialog>
   );

@@ -7,8 +7,10 @@ import { parseTime } from '../../shared/domain/eventTimes';
 import { useAction } from '../features/useAction';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatFullDate } from '../ui/format';
+import { EmptyState, PageHead } from '../ui/layout';
 import { HoldDialog } from './HoldDialog';
 
 interface HoldsScreenProps {
@@ -26,51 +28,39 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     .sort((a, b) => parseTime(a.hold.until) - parseTime(b.hold.until));
   return (
     <div className="page">
-      <div className="page-head">
-        <h2>{messages.holds.title}</h2>
-        <div className="page-actions">
-          <button type="button" className="button button-primary" onClick={() => setMaking(true)}>
-            <BookmarkPlus aria-hidden="true" />
-            {messages.holds.make}
-          </button>
-        </div>
-      </div>
+      <PageHead title={messages.holds.title}>
+        <Button kind="primary" icon={BookmarkPlus} onClick={() => setMaking(true)}>
+          {messages.holds.make}
+        </Button>
+      </PageHead>
       <ErrorLine error={error} />
-      {held.length === 0 && (
-        <div className="empty">
-          <h3>{messages.holds.none}</h3>
-          <p>{messages.holds.noneHint}</p>
-        </div>
-      )}
+      {held.length === 0 && <EmptyState title={messages.holds.none} hint={messages.holds.noneHint} />}
       <ul>
         {held.map(({ event, hold }) => (
           <li key={hold.id} className="open-row" data-testid={`hold-${hold.id}`}>
             <div className="open-text">
               <strong>{hold.for}</strong>
               <span>
-                {[messages.cart.count(hold.n), event.name, messages.holds.until(formatFullDate(hold.until, view.site.timeZone))].join(
+                {[messages.common.tickets(hold.n), event.name, messages.holds.until(formatFullDate(hold.until, view.site.timeZone))].join(
                   ' · ',
                 )}
               </span>
             </div>
             <div className="open-actions">
-              <button
-                type="button"
-                className="button"
+              <Button
                 aria-label={messages.holds.releaseOf(hold.for)}
                 onClick={singleTap(() => void run({ op: 'hold', action: { kind: 'release', hold: hold.id } }))}
               >
                 {messages.holds.release}
-              </button>
-              <button
-                type="button"
-                className="button button-primary"
+              </Button>
+              <Button
+                kind="primary"
                 aria-label={messages.holds.sellTo(hold.for)}
                 disabled={!event.open}
                 onClick={singleTap(() => onSell(event, hold))}
               >
-                {messages.holds.sell}
-              </button>
+                {messages.sell.sell}
+              </Button>
             </div>
           </li>
         ))}

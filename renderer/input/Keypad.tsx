@@ -1,4 +1,4 @@
-import { Delete } from 'lucide-react';
+import { Delete, type LucideIcon } from 'lucide-react';
 import { messages } from '../messages';
 
 const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
@@ -6,8 +6,8 @@ const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 interface KeypadProps {
   readonly onDigit: (digit: number) => void;
   readonly onErase: () => void;
-  /** The key to the left of 0. */
-  readonly corner?: { readonly label: string; readonly onPress: () => void };
+  /** The key to the left of 0. It shows its icon, or else its label. */
+  readonly corner?: { readonly label: string; readonly icon?: LucideIcon; readonly onPress: () => void };
 }
 
 /** Digits to touch. The keyboard types into the field directly. */
@@ -22,8 +22,8 @@ export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
       {corner === undefined ? (
         <span />
       ) : (
-        <button type="button" className="key key-quiet" onClick={corner.onPress}>
-          {corner.label}
+        <button type="button" className="key key-quiet" aria-label={corner.icon && corner.label} onClick={corner.onPress}>
+          {corner.icon ? <corner.icon aria-hidden="true" /> : corner.label}
         </button>
       )}
       <button type="button" className="key" onClick={() => onDigit(0)}>

@@ -4,6 +4,7 @@ import type { PendingView } from '../../shared/api/service';
 import { useNow } from '../api/clock';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import type { ChangeController } from './useChange';
 import { type ChangeRequest, changeKind, listSteps } from './useChange';
@@ -25,7 +26,9 @@ export function ChangeLine({ change }: { change: ChangeController }) {
           {state.withdrawing ? (
             <span>{messages.kiosks.withdrawing}</span>
           ) : (
-            changeKind(state.request) !== 'leader' && <WithdrawButton onWithdraw={() => change.withdraw(state.id)} />
+            changeKind(state.request) !== 'leader' && (
+              <Button onClick={singleTap(() => change.withdraw(state.id))}>{messages.kiosks.withdraw}</Button>
+            )
           )}
         </div>
       );
@@ -65,7 +68,11 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
       <div key={requestId} className="job" role="status" data-testid="other-change">
         <Hourglass aria-hidden="true" />
         <span>{messages.kiosks.underWay}</span>
-        {given.has(requestId) ? messages.kiosks.withdrawing : <WithdrawButton onWithdraw={() => change.withdraw(requestId)} />}
+        {given.has(requestId) ? (
+          messages.kiosks.withdrawing
+        ) : (
+          <Button onClick={singleTap(() => change.withdraw(requestId))}>{messages.kiosks.withdraw}</Button>
+        )}
       </div>
     ));
 }
@@ -94,14 +101,5 @@ function Working({ request, progress }: { request: ChangeRequest; progress: Prog
       </ol>
       {progress?.progress === 'contacting' && <span>{messages.kiosks.startFirst(request.kiosk)}</span>}
     </>
-  );
-}
-
-/** The site keeps trying until the change is withdrawn. */
-function WithdrawButton({ onWithdraw }: { onWithdraw: () => void }) {
-  return (
-    <button type="button" className="button" onClick={singleTap(onWithdraw)}>
-      {messages.kiosks.withdraw}
-    </button>
   );
 }

@@ -1,11 +1,11 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
-import type { ReactNode } from 'react';
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskOnScreen } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember, isOnline } from '../features/members';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 
 const MS_PER_SECOND = 1_000;
 
@@ -33,7 +33,7 @@ export function KioskCard(props: KioskCardProps) {
       </strong>
       <div className="kiosk-card-head">
         <h3>
-          <span className="unseen">{messages.header.kiosk(kiosk.id)}, </span>
+          <span className="unseen">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
         {kiosk.leader ? (
@@ -53,19 +53,13 @@ export function KioskCard(props: KioskCardProps) {
 
 /** The actions that are possible for this kiosk. */
 function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onReadmit, onLead, onRemove }: KioskCardProps) {
-  const button = (shown: ReactNode, name: string, onClick: () => void, kind = '') => (
-    <button
-      type="button"
-      className={`button ${kind}`}
-      disabled={blocked}
-      aria-label={name}
-      aria-describedby={blocked ? 'kiosks-blocked' : undefined}
-      onClick={onClick}
-    >
-      {shown}
-    </button>
-  );
-  const remove = button(messages.kiosks.remove, messages.kiosks.removeThis(id), onRemove);
+  const changeProps = (label: string, onClick: () => void) => ({
+    disabled: blocked,
+    'aria-label': label,
+    'aria-describedby': blocked ? 'kiosks-blocked' : undefined,
+    onClick,
+  });
+  const remove = <Button {...changeProps(messages.kiosks.removeThis(id), onRemove)}>{messages.kiosks.remove}</Button>;
   const canStart = windowMode() === 'demo' && !linked;
   const start = () => notify('startKiosk', id);
   switch (standing) {
@@ -74,33 +68,33 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
       return (
         <div className="kiosk-card-actions">
           {canStart && (
-            <button type="button" className="button button-primary" aria-label={messages.kiosks.startThis(id)} onClick={start}>
+            <Button kind="primary" aria-label={messages.kiosks.startThis(id)} onClick={start}>
               {messages.kiosks.start}
-            </button>
+            </Button>
           )}
-          {!canStart && !leader && button(messages.kiosks.lead, messages.kiosks.leadThis(id), onLead)}
+          {!canStart && !leader && <Button {...changeProps(messages.kiosks.leadThis(id), onLead)}>{messages.kiosks.lead}</Button>}
           {remove}
         </div>
       );
     case 'lost':
       return (
         <div className="kiosk-card-actions">
-          {button(messages.kiosks.readmit, messages.kiosks.readmitThis(id), onReadmit, 'button-primary')}
+          <Button kind="primary" {...changeProps(messages.kiosks.readmitThis(id), onReadmit)}>
+            {messages.kiosks.readmit}
+          </Button>
           {remove}
         </div>
       );
     case 'learner':
     case 'removed':
-    case 'none': {
-      const name = messages.kiosks.addThis(id);
-      const shown = (
-        <>
-          <Plus aria-hidden="true" />
-          {name}
-        </>
+    case 'none':
+      return (
+        <div className="kiosk-card-actions">
+          <Button kind="primary" icon={Plus} {...changeProps(messages.kiosks.addThis(id), onAdd)}>
+            {messages.kiosks.addThis(id)}
+          </Button>
+        </div>
       );
-      return <div className="kiosk-card-actions">{button(shown, name, onAdd, 'button-primary')}</div>;
-    }
   }
 }
 

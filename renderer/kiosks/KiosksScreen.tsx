@@ -4,7 +4,9 @@ import { isKioskId } from '../../shared/constants';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { notify } from '../api/call';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
+import { TextField } from '../ui/fields';
 import { formatTime } from '../ui/format';
 import { ChangeLine, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
@@ -68,18 +70,14 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
       {removing !== null && (
         <Dialog title={messages.kiosks.removeTitle(removing)} onClose={() => setRemoving(null)}>
           <p>{messages.kiosks.removeText}</p>
-          <DialogActions close={messages.kiosks.cancel} onClose={() => setRemoving(null)}>
-            <button
-              type="button"
-              className="button button-danger"
-              onClick={() => {
-                setRemoving(null);
-                change.run({ op: 'change', change: 'remove', kiosk: removing });
-              }}
-            >
-              {messages.kiosks.remove}
-            </button>
-          </DialogActions>
+          <DialogActions
+            confirm={messages.kiosks.remove}
+            danger
+            onConfirm={() => {
+              setRemoving(null);
+              change.run({ op: 'change', change: 'remove', kiosk: removing });
+            }}
+          />
         </Dialog>
       )}
     </div>
@@ -115,17 +113,11 @@ function AddForm({ blocked, change }: { blocked: boolean; change: ChangeControll
   return (
     <form className="card add-form" onSubmit={(event) => void submit(event)}>
       <h3>{messages.kiosks.addOther}</h3>
-      <label className="field add-id">
-        <span>{messages.kiosks.id}</span>
-        <input inputMode="numeric" autoComplete="off" value={id} onChange={(typed) => setId(typed.target.value)} />
-      </label>
-      <label className="field add-address">
-        <span>{messages.kiosks.address}</span>
-        <input autoComplete="off" spellCheck={false} value={address} onChange={(typed) => setAddress(typed.target.value)} />
-      </label>
-      <button type="submit" className="button button-primary" disabled={blocked} aria-describedby={blocked ? 'kiosks-blocked' : undefined}>
+      <TextField label={messages.kiosks.id} className="add-id" inputMode="numeric" value={id} onValue={setId} />
+      <TextField label={messages.kiosks.address} className="add-address" spellCheck={false} value={address} onValue={setAddress} />
+      <Button type="submit" kind="primary" disabled={blocked} aria-describedby={blocked ? 'kiosks-blocked' : undefined}>
         {messages.kiosks.add}
-      </button>
+      </Button>
     </form>
   );
 }

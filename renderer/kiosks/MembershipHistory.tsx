@@ -1,6 +1,7 @@
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
 import { formatTimestamp } from '../ui/format';
@@ -8,12 +9,11 @@ import { formatTimestamp } from '../ui/format';
 /** All membership changes from the log, newest first. */
 export function MembershipHistory({ view }: { view: KioskView }) {
   const { data: changes, error, isPending } = useRoute('membershipChanges');
-  const name = (id: string) => view.session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
   return (
     <section className="card history" aria-label={messages.membership.title}>
       <h3>{messages.membership.title}</h3>
       <ErrorLine error={error} />
-      {isPending && <p className="empty">{messages.state.loadingList}</p>}
+      {isPending && <p className="empty">{messages.common.wait}</p>}
       <ol>
         {changes?.map((change) => (
           <li key={change.slot} className="history-row">
@@ -23,7 +23,7 @@ export function MembershipHistory({ view }: { view: KioskView }) {
               {[
                 messages.log.detailsTitle(change.slot),
                 ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
-                ...(change.clerk === null ? [] : [name(change.clerk)]),
+                ...(change.clerk === null ? [] : [findName(view.session.clerks, change.clerk)]),
               ].join(' · ')}
             </span>
           </li>

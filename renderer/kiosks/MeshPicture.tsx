@@ -61,8 +61,8 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
       <figcaption className="mesh-key">
         <span className="mesh-key-both">{messages.mesh.keyBoth}</span>
         <span className="mesh-key-one">{messages.mesh.keyOne}</span>
-        <span className="mesh-key-none">{messages.mesh.keyNone}</span>
-        <span className="mesh-key-leader">{messages.mesh.keyLeader}</span>
+        <span className="mesh-key-none">{messages.kiosks.notLinked}</span>
+        <span className="mesh-key-leader">{messages.kiosks.leads}</span>
       </figcaption>
     </figure>
   );

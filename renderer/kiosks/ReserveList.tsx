@@ -2,13 +2,13 @@ import type { KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { mightBeOffline } from '../features/offline';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 
 /** Who holds which tickets in reserve, as far as this kiosk knows. */
 export function ReserveList({ view }: { view: KioskView }) {
   if (view.reserves.length === 0) return null;
-  const name = (event: string) => view.events.find(({ id }) => id === event)?.name ?? event;
   const reserves = view.reserves.map((reserve) => withoutSoldHere(reserve, view));
   return (
     <section className="card history" aria-label={messages.reserve.title}>
@@ -24,7 +24,9 @@ export function ReserveList({ view }: { view: KioskView }) {
               )}
             </span>
             <span>
-              {items.map(({ event, tickets }) => `${name(event)}: ${messages.result.numbers(ticketRanges(tickets))}`).join(' · ')}
+              {items
+                .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(ticketRanges(tickets))}`)
+                .join(' · ')}
             </span>
             {state === 'lost' && <span>{messages.reserve.lostText(id)}</span>}
             <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>

@@ -83,16 +83,17 @@ export function useChange(visible: boolean): ChangeController {
   const { progress = null, cancelling = false } = change.delayed ?? {};
   return {
     state: state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state,
-    run(request) {
+    async run(request) {
       if (change.busy) return;
       const id = newRequestId();
       setState({ kind: 'working', request, id, progress: null, withdrawing: false });
-      void change
-        .run({ ...request, id })
-        .then((response) => setState(response === null ? { kind: 'none' } : afterResponse(request, response)));
+      const response = await change.run({ ...request, id });
+      setState(response === null ? { kind: 'none' } : afterResponse(request, response));
     },
-    withdraw: (target) =>
-      void withdrawal.run({ op: 'cancel', target }).then((response) => response?.ok === false && toast(refusalError(response))),
+    async withdraw(target) {
+      const response = await withdrawal.run({ op: 'cancel', target });
+      if (response?.ok === false) toast(refusalError(response));
+    },
     refuse: (message) => setState({ kind: 'refused', refusal: { message } }),
   };
 }

@@ -3,7 +3,9 @@ import type { ReactNode } from 'react';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import { COMMAND_TEXTS, eventName, type SiteTerms } from '../features/commandText';
 import { isAlarm } from '../features/notes';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatTimestamp } from '../ui/format';
 
@@ -29,7 +31,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       <span className="log-kiosk">
         {first !== undefined && (
           <>
-            <span>{messages.log.kiosk(first.kiosk)}</span>
+            <span>{messages.common.kiosk(first.kiosk)}</span>
             <span className="quiet">{formatTimestamp(first.at, terms.timeZone)}</span>
           </>
         )}
@@ -38,7 +40,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
         {entry === null ? messages.log.loading : <EntryText entry={entry} terms={terms} />}
         {first !== undefined && (
           <span className="quiet request" title={first.requestId}>
-            {terms.clerks.find(({ id }) => id === first.clerk)?.name ?? first.clerk}
+            {findName(terms.clerks, first.clerk)}
             {!GENERATED_ID.test(first.requestId) && ` · ${first.requestId}`}
             {more.length > 0 && ` · ${messages.log.more(more.length)}`}
           </span>
@@ -46,15 +48,14 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
       </span>
       <span className="log-actions">
         {entry !== null && more.length > 0 ? (
-          <button
-            type="button"
-            className="button log-button"
+          <Button
+            icon={Layers}
+            className="log-button"
             aria-label={messages.log.details(slot, entry.commands.length)}
             onClick={() => onDetails(entry)}
           >
-            <Layers aria-hidden="true" />
             {messages.log.detailsShort(entry.commands.length)}
-          </button>
+          </Button>
         ) : (
           first !== undefined && <PrintButton command={first} onPrint={onPrint} />
         )}
@@ -72,9 +73,9 @@ export function PrintButton({ command: { op, result }, onPrint }: { command: Log
   const { sale } = result;
   if (op !== 'buy' || !result.ok || sale === undefined) return null;
   return (
-    <button type="button" className="button log-button" aria-label={messages.log.print(sale)} onClick={() => onPrint(sale)}>
+    <Button className="log-button" aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
       <Printer aria-hidden="true" />
-    </button>
+    </Button>
   );
 }
 
@@ -154,14 +155,15 @@ export function LogDetails({ entry, terms, onPrint, onClose }: LogDetailsProps) 
             <span className="log-text">
               <CommandText command={command} terms={terms} />
               <span className="quiet request">
-                {messages.log.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} · {command.clerk}
+                {messages.common.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} ·{' '}
+                {command.clerk}
               </span>
             </span>
             <PrintButton command={command} onPrint={onPrint} />
           </li>
         ))}
       </ol>
-      <DialogActions close={messages.log.close} onClose={onClose} />
+      <DialogActions close={messages.common.close} />
     </Dialog>
   );
 }

@@ -5,8 +5,10 @@ import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
+import { ScrollRegion } from '../ui/layout';
 import { foldedRows, listedRows } from './folds';
 import { FoldRow, LogDetails, LogRow } from './LogRow';
 import { LogState } from './LogState';
@@ -131,9 +133,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
         <p className="job job-bad" role="alert">
           <CircleAlert aria-hidden="true" />
           <ErrorText error={{ ...error, format: () => `${messages.log.failed}: ${error.format()}` }} />
-          <button type="button" className="button" onClick={pages.error === null ? filter.retry : pages.retry}>
-            {messages.log.retry}
-          </button>
+          <Button onClick={pages.error === null ? filter.retry : pages.retry}>{messages.log.retry}</Button>
         </p>
       )}
       <div className="log-table">
@@ -143,8 +143,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
             <span key={column}>{messages.log.columns[column]}</span>
           ))}
         </div>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-        <section ref={list} className="log-list" aria-label={messages.log.title} tabIndex={0}>
+        <ScrollRegion ref={list} className="log-list" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: rows.getTotalSize() }}>
             {items.map((item) => {
               const { from, to: slot } = listed.slotsAt(item.index);
@@ -165,7 +164,7 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
               );
             })}
           </ol>
-        </section>
+        </ScrollRegion>
         {event !== null && filter.searching && (
           <p className="log-foot" role="status">
             {messages.log.searching(filter.scan?.low ?? view.applied)}

@@ -21,7 +21,7 @@ export function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | 
         </span>
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <ul className="log-stock" aria-label={messages.sell.events} tabIndex={0}>
+      <ul className="log-stock" aria-label={messages.events.title} tabIndex={0}>
         {[...onSale, ...view.events.filter((event) => !onSale.includes(event))].map(({ id, name, remaining, capacity }) => (
           <li key={id}>
             <span>{name}</span> <strong>{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>

@@ -3,6 +3,8 @@ import { type FormEvent, useState } from 'react';
 import type { EventState } from '../../shared/api/responses';
 import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { TextField } from '../ui/fields';
 
 interface LogToolsProps {
   readonly events: readonly EventState[];
@@ -26,34 +28,29 @@ export function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }:
   return (
     <form className="log-tools" onSubmit={jump}>
       <Picker
-        label={messages.log.filter}
+        label={messages.sales.event}
         value={event ?? ALL}
         all={messages.log.allEvents}
-        onValue={(id) => onEvent(id === ALL ? null : id)}
-      >
-        {eventOptions(events)}
-      </Picker>
-      <button type="button" className="button" aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
-        <ArrowUpToLine aria-hidden="true" />
+        onChange={(id) => onEvent(id === ALL ? null : id)}
+        options={eventOptions(events)}
+      />
+      <Button icon={ArrowUpToLine} aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
         <span>{messages.log.newest}</span>
-      </button>
-      <button type="button" className="button" aria-label={messages.log.oldest} disabled={onOldest === null} onClick={() => onOldest?.()}>
-        <ArrowDownToLine aria-hidden="true" />
+      </Button>
+      <Button icon={ArrowDownToLine} aria-label={messages.log.oldest} disabled={onOldest === null} onClick={() => onOldest?.()}>
         <span>{messages.log.oldest}</span>
-      </button>
-      <label className="field log-jump">
-        <span>{messages.log.jump}</span>
-        <input
-          inputMode="numeric"
-          autoComplete="off"
-          value={target}
-          aria-invalid={target !== '' && !valid}
-          onChange={(change) => setTarget(change.target.value.trim())}
-        />
-      </label>
-      <button type="submit" className="button" disabled={!valid}>
+      </Button>
+      <TextField
+        label={messages.log.jump}
+        className="log-jump"
+        inputMode="numeric"
+        value={target}
+        aria-invalid={target !== '' && !valid}
+        onValue={(value) => setTarget(value.trim())}
+      />
+      <Button type="submit" disabled={!valid}>
         {messages.log.go}
-      </button>
+      </Button>
     </form>
   );
 }

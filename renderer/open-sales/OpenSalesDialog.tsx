@@ -5,16 +5,18 @@ import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { COMMAND_TEXTS } from '../features/commandText';
 import { isOffline } from '../features/offline';
-import { saleText } from '../features/orderText';
+import { findName, saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, checkingText, useAction } from '../features/useAction';
 import { refundedText } from '../features/VoidDialog';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
 import type { OpenSales } from './useOpenSales';
 
 const NOTHING: OpenSales = { actions: [], unprinted: [], elsewhere: [] };
@@ -39,8 +41,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
   }, []);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <section className="open-list" aria-label={messages.openSales.title} tabIndex={0}>
+      <ScrollRegion className="open-list" aria-label={messages.openSales.title}>
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>
@@ -68,11 +69,11 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
             <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
           ))}
         </ul>
-      </section>
+      </ScrollRegion>
       <div className="dialog-actions">
-        <button ref={close} type="button" className="button" onClick={onClose}>
-          {messages.openSales.close}
-        </button>
+        <Button ref={close} onClick={onClose}>
+          {messages.common.close}
+        </Button>
       </div>
     </Dialog>
   );
@@ -95,26 +96,19 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         </span>
         <ErrorLine error={cancel.error} className="open-warning" />
         <span className="quiet">
-          {formatTimestamp(command.at, view.site.timeZone)} · {clerks.find(({ id }) => id === command.clerk)?.name ?? command.clerk}
+          {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
         </span>
       </div>
       <div className="open-actions">
         {state === 'checking' && command.op === 'buy' && (
-          <button type="button" className="button" onClick={() => void cancel.run({ op: 'cancel', target: command.requestId })}>
-            {messages.openSales.cancelSale}
-          </button>
+          <Button onClick={() => void cancel.run({ op: 'cancel', target: command.requestId })}>{messages.openSales.cancelSale}</Button>
         )}
         {sale?.status === 'live' && (
-          <button type="button" className="button button-primary" onClick={() => onPrint(sale.sale)}>
-            <Printer aria-hidden="true" />
-            {messages.openSales.print}
-          </button>
+          <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
+            {messages.common.print}
+          </Button>
         )}
-        {response !== null && (
-          <button type="button" className="button" onClick={singleTap(() => void acknowledge(command.requestId))}>
-            {messages.openSales.seen}
-          </button>
-        )}
+        {response !== null && <Button onClick={singleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
       </div>
       {cancel.approval}
     </li>

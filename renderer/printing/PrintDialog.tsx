@@ -2,15 +2,26 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Receipt } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/api/ipc';
-import { asksClerk, isOnItsWay, PAPERS, type PrintChoice, type PrintJobView, type PrintQueueView } from '../../shared/api/printing';
+import {
+  asksClerk,
+  isOnItsWay,
+  PAPERS,
+  type PrintChoice,
+  type PrinterView,
+  type PrintJobView,
+  type PrintQueueView,
+} from '../../shared/api/printing';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { OpenButton } from '../features/OpenButton';
 import { mayHavePrinted, type PrintStage, printStage } from '../features/printStage';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { SelectField, toOptions } from '../ui/fields';
+import { ScrollRegion } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
@@ -63,23 +74,24 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   }, [tickets === null, stage]);
 
   const chosen = useMemo(() => selectedTickets(tickets ?? [], touched), [tickets, touched]);
-  const order = (what: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
+  const order = async (what: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (ordering.current) return;
     ordering.current = true;
     setError(null);
-    call('print', { sale, printer, paper, ...what })
-      .then((made) => {
-        // Keep unprinted tickets visible.
-        setIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...made]);
-        setTouched(new Map());
-      }, fail)
-      .finally(() => {
-        ordering.current = false;
-      });
+    try {
+      const created = await call('print', { sale, printer, paper, ...what });
+      // Keep unprinted tickets visible.
+      setIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...created]);
+      setTouched(new Map());
+    } catch (failure) {
+      fail(failure);
+    } finally {
+      ordering.current = false;
+    }
   };
   const print = () => {
     setOrdered(new Map([...ordered, ...chosen.map((ticket) => [ticketKey(ticket), ticket.svg] as const)]));
-    order({ tickets: chosen.map(({ event, number }) => ({ event, number })) });
+    void order({ tickets: chosen.map(({ event, number }) => ({ event, number })) });
   };
   const receipts = view?.receipts ?? 0;
   const refunded = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
@@ -108,78 +120,61 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
       />
       <JobLine jobs={jobs} stage={stage} queue={queue} error={error} onError={fail} />
       <div className="print-actions">
-        <label className="field">
-          <span>{messages.print.printer}</span>
-          <select
-            value={printer ?? FOLDER}
-            onChange={({ target }) => setPicked({ printer: target.value === FOLDER ? null : target.value, paper })}
-          >
-            {queue.printers.map((one) => (
-              <option key={one.name ?? FOLDER} value={one.name ?? FOLDER}>
-                {printerName(one)}
-                {one.state === 'ready' || one.state === 'untold' ? '' : ` (${messages.print.printerStates[one.state]})`}
-              </option>
-            ))}
-          </select>
-        </label>
-        <label className="field">
-          <span>{messages.print.paper}</span>
-          <select
-            value={paper}
-            onChange={({ target }) => setPicked({ printer, paper: PAPERS.find((one) => one === target.value) ?? 'ticket' })}
-          >
-            {PAPERS.map((value) => (
-              <option key={value} value={value}>
-                {messages.print.papers[value]}
-              </option>
-            ))}
-          </select>
-        </label>
+        <SelectField
+          label={messages.print.printer}
+          value={printer ?? FOLDER}
+          options={queue.printers.map(toPrinterOption)}
+          onChange={(name) => setPicked({ printer: name === FOLDER ? null : name, paper })}
+        />
+        <SelectField
+          label={messages.print.paper}
+          value={paper}
+          options={toOptions(PAPERS, messages.print.papers)}
+          onChange={(next) => setPicked({ printer, paper: next })}
+        />
         {!needsConfirmation && (
-          <button type="button" className="button" disabled={tickets === null || receiptOnItsWay} onClick={() => order({ receipt: true })}>
-            <Receipt aria-hidden="true" />
+          <Button icon={Receipt} disabled={tickets === null || receiptOnItsWay} onClick={() => void order({ receipt: true })}>
             {receipts === 0 ? messages.print.receipt : messages.print.receiptCopy(receipts)}
-          </button>
+          </Button>
         )}
         {closes ? (
           <>
             {stage === 'printed' && (
-              <button type="button" className="button" disabled={chosen.length === 0} onClick={print}>
+              <Button disabled={chosen.length === 0} onClick={print}>
                 {messages.print.again}
-              </button>
+              </Button>
             )}
-            <button ref={action} type="button" className="button button-primary" onClick={onClose}>
-              {messages.print.done}
-            </button>
+            <Button kind="primary" ref={action} onClick={onClose}>
+              {messages.common.done}
+            </Button>
           </>
         ) : stage === 'look' ? (
           <>
-            <button type="button" className="button" disabled={chosen.length === 0} onClick={print}>
+            <Button disabled={chosen.length === 0} onClick={print}>
               {messages.print.again}
-            </button>
-            <button ref={action} type="button" className="button button-primary" onClick={allPrinted}>
+            </Button>
+            <Button kind="primary" ref={action} onClick={allPrinted}>
               {messages.print.allPrinted}
-            </button>
+            </Button>
           </>
         ) : (
           <>
-            <button type="button" className="button" onClick={onClose}>
-              {messages.print.later}
-            </button>
-            {needsConfirmation && (
-              <button type="button" className="button" onClick={allPrinted}>
-                {messages.print.alreadyPrinted}
-              </button>
-            )}
-            <button ref={action} type="button" className="button button-primary" disabled={chosen.length === 0} onClick={print}>
-              <PrinterIcon aria-hidden="true" />
-              {tickets === null || chosen.length === tickets.length ? messages.print.print : messages.print.printNumber(chosen.length)}
-            </button>
+            <Button onClick={onClose}>{messages.common.later}</Button>
+            {needsConfirmation && <Button onClick={allPrinted}>{messages.print.alreadyPrinted}</Button>}
+            <Button kind="primary" icon={PrinterIcon} ref={action} disabled={chosen.length === 0} onClick={print}>
+              {tickets === null || chosen.length === tickets.length ? messages.common.print : messages.print.printNumber(chosen.length)}
+            </Button>
           </>
         )}
       </div>
     </Dialog>
   );
+}
+
+function toPrinterOption(printer: PrinterView) {
+  const { name, state } = printer;
+  const problem = state === 'ready' || state === 'untold' ? '' : ` (${messages.print.printerStates[state]})`;
+  return { value: name ?? FOLDER, label: printerName(printer) + problem };
 }
 
 /** The selected tickets: those not printed yet, or all if all were printed, changed by the clerk. */
@@ -213,8 +208,7 @@ function Previews({ tickets, ordered, chosen, failed, onTouch }: PreviewsProps) 
     [tickets, ordered],
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
-    <section className="previews" aria-label={messages.print.previews} tabIndex={0}>
+    <ScrollRegion className="previews" aria-label={messages.print.previews}>
       {pictures === undefined ? (
         <p className="previews-empty">{failed ? messages.print.noTickets : messages.print.loading}</p>
       ) : (
@@ -235,7 +229,7 @@ function Previews({ tickets, ordered, chosen, failed, onTouch }: PreviewsProps) 
           );
         })
       )}
-    </section>
+    </ScrollRegion>
   );
 }
 

@@ -8,6 +8,7 @@ import { OpenButton } from '../features/OpenButton';
 import { severalEvents } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTimestamp } from '../ui/format';
 
@@ -39,7 +40,7 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
 
 /** The ticket numbers. Several events have the same numbers, so then only how many. */
 function ticketsText({ tickets }: PrintJobView): string {
-  if (severalEvents(tickets)) return messages.cart.count(tickets.length);
+  if (severalEvents(tickets)) return messages.common.tickets(tickets.length);
   return messages.print.jobTickets(ticketRanges(tickets.map(({ number }) => number)), tickets.length);
 }
 
@@ -55,7 +56,14 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [voiding, setVoiding] = useState(false);
   const sale = useSaleView(voiding ? job.sale : null);
   const fail = (error: unknown) => setError(toDisplayError(error));
-  const response = (answer: PrintAnswerKind) => call('printAnswer', { id: job.id, answer }).then(() => setError(null), fail);
+  const respond = async (answer: PrintAnswerKind) => {
+    try {
+      await call('printAnswer', { id: job.id, answer });
+      setError(null);
+    } catch (failure) {
+      fail(failure);
+    }
+  };
   const problem = findJobError(job, printers);
   const copy = Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
   const claimed = job.tickets.some((ticket) => ticket.copy !== null);
@@ -63,7 +71,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
     <li className={`open-row print-row print-row-${job.state}`} data-testid="print-row" data-state={job.state}>
       <div className="open-text">
         <strong>
-          {messages.print.states[job.state]} · {job.kind === 'receipt' ? messages.print.jobReceipt : ticketsText(job)}
+          {messages.print.states[job.state]} · {job.kind === 'receipt' ? messages.print.receipt : ticketsText(job)}
           {copy > 0 && ` · ${messages.print.copy(copy)}`}
         </strong>
         <span>
@@ -74,7 +82,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
             <ErrorText error={problem} />
           </span>
         )}
-        {job.file !== null && <span className="quiet print-file">{messages.print.file(job.file)}</span>}
+        {job.file !== null && <span className="quiet print-file">{messages.exports.saved(job.file)}</span>}
         {error !== null && (
           <span className="open-warning" role="alert">
             <ErrorText error={error} />
@@ -83,7 +91,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
       </div>
       <div className="open-actions">
         {job.file !== null && <OpenButton file={job.file} onError={fail} />}
-        <JobActions job={job} claimed={claimed} onResponse={(answer) => void response(answer)} onVoid={() => setVoiding(true)} />
+        <JobActions job={job} claimed={claimed} onResponse={(answer) => void respond(answer)} onVoid={() => setVoiding(true)} />
       </div>
       {sale !== null && <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setVoiding(false)} />}
     </li>
@@ -99,9 +107,9 @@ interface JobActionsProps {
 
 function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
   const action = (answer: PrintAnswerKind, label: string, primary = false) => (
-    <button type="button" className={`button ${primary ? 'button-primary' : ''}`} onClick={() => onResponse(answer)}>
+    <Button kind={primary ? 'primary' : undefined} onClick={() => onResponse(answer)}>
       {label}
-    </button>
+    </Button>
   );
   if (job.state === 'queued') return action('drop', messages.print.drop);
   if (isOnItsWay(job)) return job.printer === null ? null : action('drop', messages.print.cancelJob);
@@ -118,9 +126,7 @@ function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
     <>
       {action('copy', claimed ? messages.print.printCopy : messages.print.printAgain, true)}
       {claimed && action('printed', messages.print.alreadyPrinted)}
-      <button type="button" className="button" onClick={onVoid}>
-        {messages.print.void}
-      </button>
+      <Button onClick={onVoid}>{messages.common.refund}</Button>
     </>
   );
 }

@@ -5,8 +5,9 @@ import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { Segmented } from '../ui/Segmented';
+import { Segmented, toOptions } from '../ui/fields';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
 interface PrintingScreenProps {
@@ -27,7 +28,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   const rows = (jobs: typeof queue.jobs) => jobs.map((job) => <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />);
   return (
     <div className="printing-screen">
-      <h2>{messages.print.screen}</h2>
+      <h2>{messages.nav.printing}</h2>
       {asks.length > 0 && <Part title={messages.print.asks}>{rows(asks)}</Part>}
       <Printers queue={queue} />
       {asks.length + underWay.length + left.length + elsewhere.length === 0 && <p className="open-none">{messages.print.none}</p>}
@@ -82,14 +83,13 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
                 <strong>{printerName(printer)}</strong>
                 <span className="printer-state">{messages.print.printerStates[state]}</span>
               </div>
-              <button
-                type="button"
-                className={used ? 'button button-primary' : 'button'}
+              <Button
+                kind={used ? 'primary' : undefined}
                 aria-pressed={used}
                 onClick={() => choose.mutate({ printer: name, paper: choice.paper })}
               >
                 {used ? messages.print.used : messages.print.use}
-              </button>
+              </Button>
               <p className="printer-hint">
                 {hint}
                 {detail !== null && state !== 'ready' && <span className="quiet"> {messages.print.systemMessage(detail)}</span>}
@@ -102,7 +102,7 @@ function Printers({ queue: { printers, choice } }: { queue: PrintQueueView }) {
       <Segmented
         label={messages.print.paper}
         value={choice.paper}
-        options={PAPERS.map((value) => ({ value, label: messages.print.papers[value] }))}
+        options={toOptions(PAPERS, messages.print.papers)}
         onChange={(paper) => choose.mutate({ printer: choice.printer, paper })}
       />
     </section>

@@ -10,8 +10,9 @@ import { ALL, eventOptions, Picker } from '../features/Picker';
 import { createPeriod, DayField, PERIOD_KINDS, type Period, resolvePeriod } from '../features/period';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
+import { Segmented, toOptions } from '../ui/fields';
 import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
-import { Segmented } from '../ui/Segmented';
+import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
 import { ShareTable } from './ShareTable';
 
@@ -27,28 +28,31 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const { currency, timeZone } = view.site;
   return (
     <div className="page reports">
-      <h2 className="unseen">{messages.reports.title}</h2>
+      <h2 className="unseen">{messages.nav.reports}</h2>
       <div className="page-head not-printed">
         <Segmented
           label={messages.sales.period}
           value={time.span}
-          options={PERIOD_KINDS.map((value) => ({ value, label: messages.sales.periods[value] }))}
+          options={toOptions(PERIOD_KINDS, messages.sales.periods)}
           onChange={(span) => setTime(createPeriod(span, siteTime(), timeZone))}
         />
         {time.span === 'day' && <DayField timeZone={view.site.timeZone} time={time} onTime={setTime} />}
-        <Picker label={messages.sales.event} value={event} onValue={setEvent} all={messages.sales.all}>
-          {eventOptions(view.events)}
-        </Picker>
+        <Picker
+          label={messages.sales.event}
+          value={event}
+          onChange={setEvent}
+          all={messages.sales.all}
+          options={eventOptions(view.events)}
+        />
         <div className="page-actions">
           <CsvButton what={{ what: 'report', query }} />
           <PdfButton name={`report-${query.from === undefined ? time.span : dateInput(query.from, timeZone)}`} />
         </div>
       </div>
       <ErrorLine error={error} />
-      {report === null && error === null && <p className="empty">{messages.state.loadingList}</p>}
+      {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
       {report !== null && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
-        <section className="reports-body printable" aria-label={messages.reports.title} tabIndex={0} data-testid="report">
+        <ScrollRegion className="reports-body printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title">
             <h2>
               {messages.reports.heading}: {query.from === undefined ? messages.reports.allTime : formatDate(query.from, timeZone)}
@@ -65,10 +69,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             <Tile label={messages.reports.back} value={formatMoney(report.totals.backCents, currency)} />
           </ul>
           {report.totals.tickets === 0 && report.totals.backTickets === 0 ? (
-            <div className="empty">
-              <h3>{messages.reports.none}</h3>
-              <p>{messages.reports.noneHint}</p>
-            </div>
+            <EmptyState title={messages.reports.none} hint={messages.reports.noneHint} />
           ) : (
             <>
               <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
@@ -113,7 +114,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               </div>
             </>
           )}
-        </section>
+        </ScrollRegion>
       )}
     </div>
   );

@@ -3,6 +3,7 @@ import { OfflineDialog } from '../features/OfflineDialog';
 import { isOffline } from '../features/offline';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
@@ -23,13 +24,13 @@ export function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDial
     <Dialog title={messages.sales.correct} onClose={onClose}>
       <p>{messages.sales.correctText}</p>
       <ErrorLine error={error} />
-      <DialogActions close={messages.payment.cancel} onClose={onClose}>
+      <DialogActions>
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)
           .map((kind) => (
-            <button key={kind} type="button" className="button button-primary" disabled={busy} onClick={() => void correct(kind)}>
+            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correct(kind)}>
               {messages.payment.kinds[kind]}
-            </button>
+            </Button>
           ))}
       </DialogActions>
       {dialog}

@@ -5,10 +5,13 @@ import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useSaleView } from '../api/queries';
+import { findName } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
 
 /** What is left to refund of cancelled events: a line with totals, and the list behind it. Nothing if there is none. */
 export function Refunds({ view }: { view: KioskView }) {
@@ -21,16 +24,14 @@ export function Refunds({ view }: { view: KioskView }) {
     <section className="refunds-line" aria-label={messages.refunds.title} data-testid="refunds">
       <CalendarX aria-hidden="true" />
       <strong>{text}</strong>
-      <button type="button" className="button" onClick={() => setListed(true)}>
-        {messages.refunds.list}
-      </button>
+      <Button onClick={() => setListed(true)}>{messages.common.refund}</Button>
       {listed && (
         <Dialog title={messages.refunds.title} onClose={() => setListed(false)}>
           <p>
             {text} {due.cash > 0 && messages.refunds.cash(formatMoney(due.cash, currency))}
           </p>
           <RefundList due={due} view={view} />
-          <DialogActions close={messages.refunds.close} onClose={() => setListed(false)} />
+          <DialogActions close={messages.common.close} />
         </Dialog>
       )}
     </section>
@@ -40,11 +41,9 @@ export function Refunds({ view }: { view: KioskView }) {
 function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
   const [chosen, setChosen] = useState<DueRefund | null>(null);
   const sale = useSaleView(chosen?.sale ?? null);
-  const eventName = (event: string) => view.events.find(({ id }) => id === event)?.name ?? event;
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <section className="open-list" aria-label={messages.refunds.title} tabIndex={0}>
+      <ScrollRegion className="open-list" aria-label={messages.refunds.title}>
         <ul>
           {due.due.map((one) => (
             <li key={`${one.sale} ${one.event}`} className="open-row" data-testid="due-refund">
@@ -55,25 +54,20 @@ function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
                 <span>
                   {[
                     messages.result.sale(one.sale),
-                    eventName(one.event),
+                    findName(view.events, one.event),
                     messages.sales.tickets(ticketRanges(one.tickets), one.tickets.length),
                   ].join(' · ')}
                 </span>
               </div>
               <div className="open-actions">
-                <button
-                  type="button"
-                  className="button button-primary"
-                  aria-label={messages.refunds.refundSale(one.sale)}
-                  onClick={() => setChosen(one)}
-                >
-                  {messages.refunds.refund}
-                </button>
+                <Button kind="primary" aria-label={messages.commands.refund(one.sale)} onClick={() => setChosen(one)}>
+                  {messages.common.refund}
+                </Button>
               </div>
             </li>
           ))}
         </ul>
-      </section>
+      </ScrollRegion>
       {chosen !== null && sale !== null && (
         <VoidDialog sale={sale} event={chosen.event} view={view} reason={messages.refunds.reason} onClose={() => setChosen(null)} />
       )}

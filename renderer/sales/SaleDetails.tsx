@@ -2,9 +2,10 @@ import { Ban, Printer } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
-import { lineText } from '../features/orderText';
+import { findName, lineText } from '../features/orderText';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { CorrectPaymentDialog } from './CorrectPaymentDialog';
 
@@ -19,7 +20,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
   const [voiding, setVoiding] = useState(false);
   const [correcting, setCorrecting] = useState(false);
   const { currency, timeZone } = view.site;
-  const name = (id: string) => view.session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
+  const name = (id: string) => findName(view.session.clerks, id);
   const { payment, undone } = sale;
   return (
     <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
@@ -59,20 +60,20 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
         </Fact>
         <Fact label={messages.sales.when}>{formatTimestamp(sale.at, timeZone)}</Fact>
         <Fact label={messages.sales.clerk}>{name(sale.clerk)}</Fact>
-        <Fact label={messages.sales.kiosk}>{messages.header.kiosk(sale.kiosk)}</Fact>
+        <Fact label={messages.sales.kiosk}>{messages.common.kiosk(sale.kiosk)}</Fact>
         {sale.unreported && (
           <Fact label={messages.sales.status} wide>
             {messages.reserve.unreported}
           </Fact>
         )}
         {undone.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
-          <Fact key={slot} label={messages.sales.undone} wide>
+          <Fact key={slot} label={messages.reports.back} wide>
             {[
               messages.sales.tickets(ticketRanges(items.flatMap(({ tickets }) => tickets)), items.flatMap(({ tickets }) => tickets).length),
               formatMoney(total, currency),
               formatTimestamp(at, timeZone),
               name(clerk),
-              messages.header.kiosk(kiosk),
+              messages.common.kiosk(kiosk),
               ...(approver === null ? [] : [messages.sales.approver(name(approver))]),
               ...(reason === null ? [] : [reason]),
             ].join(' · ')}
@@ -81,19 +82,13 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
       </dl>
       {sale.status === 'live' && (
         <div className="details-actions">
-          <button type="button" className="button button-primary" onClick={() => onPrint(sale.sale)}>
-            <Printer aria-hidden="true" />
-            {messages.sales.print}
-          </button>
-          <button type="button" className="button" onClick={() => setVoiding(true)}>
-            <Ban aria-hidden="true" />
-            {messages.sales.void}
-          </button>
-          {sale.total > 0 && (
-            <button type="button" className="button" onClick={() => setCorrecting(true)}>
-              {messages.sales.correct}
-            </button>
-          )}
+          <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
+            {messages.common.print}
+          </Button>
+          <Button icon={Ban} onClick={() => setVoiding(true)}>
+            {messages.common.refund}
+          </Button>
+          {sale.total > 0 && <Button onClick={() => setCorrecting(true)}>{messages.sales.correct}</Button>}
         </div>
       )}
       {correcting && <CorrectPaymentDialog sale={sale} view={view} onClose={() => setCorrecting(false)} />}

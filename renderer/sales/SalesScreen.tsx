@@ -11,9 +11,12 @@ import { ALL, eventOptions, Picker } from '../features/Picker';
 import { createPeriod, DayField, PERIOD_KINDS, type Period, type PeriodKind, resolvePeriod } from '../features/period';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
+import { toOptions } from '../ui/fields';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
 import { type Chosen, type SearchFilter, shownSale, singleMatch, useSearch } from './useSearch';
@@ -61,7 +64,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 
   return (
     <div className="page sales">
-      <h2 className="unseen">{messages.sales.title}</h2>
+      <h2 className="unseen">{messages.nav.sales}</h2>
       <div className="sales-tools">
         <div className="sales-find">
           <label className="field sales-text">
@@ -91,47 +94,59 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
         <Picker
           label={messages.sales.period}
           value={filters.time.span}
-          onValue={(span) => set({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
-        >
-          {PERIOD_KINDS.map((span) => ({ value: span, label: messages.sales.periods[span] }))}
-        </Picker>
+          onChange={(span) => set({ time: createPeriod(span as PeriodKind, siteTime(), view.site.timeZone) })}
+          options={toOptions(PERIOD_KINDS, messages.sales.periods)}
+        />
         {filters.time.span === 'day' && <DayField timeZone={view.site.timeZone} time={filters.time} onTime={(time) => set({ time })} />}
-        <Picker label={messages.sales.event} value={filters.event} onValue={(event) => set({ event })} all={messages.sales.all}>
-          {eventOptions(view.events)}
-        </Picker>
-        <button type="button" className="button" aria-expanded={more || isNarrow} onClick={() => setMore(!more)}>
-          <SlidersHorizontal aria-hidden="true" />
+        <Picker
+          label={messages.sales.event}
+          value={filters.event}
+          onChange={(event) => set({ event })}
+          all={messages.sales.all}
+          options={eventOptions(view.events)}
+        />
+        <Button icon={SlidersHorizontal} aria-expanded={more || isNarrow} onClick={() => setMore(!more)}>
           {messages.sales.filters}
-        </button>
+        </Button>
         {(more || isNarrow) && (
           <>
-            <Picker label={messages.sales.clerk} value={filters.clerk} onValue={(clerk) => set({ clerk })} all={messages.sales.all}>
-              {view.session.clerks.map(({ id, name }) => ({ value: id, label: name }))}
-            </Picker>
-            <Picker label={messages.sales.kiosk} value={filters.kiosk} onValue={(kiosk) => set({ kiosk })} all={messages.sales.all}>
-              {view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }))}
-            </Picker>
-            <Picker label={messages.sales.payment} value={filters.payment} onValue={(payment) => set({ payment })} all={messages.sales.all}>
-              {PAYMENT_KINDS.map((kind) => ({ value: kind, label: messages.payment.kinds[kind] }))}
-            </Picker>
-            <Picker label={messages.sales.status} value={filters.status} onValue={(status) => set({ status })} all={messages.sales.all}>
-              {STATUSES.map((status) => ({ value: status, label: messages.sales.statuses[status] }))}
-            </Picker>
+            <Picker
+              label={messages.sales.clerk}
+              value={filters.clerk}
+              onChange={(clerk) => set({ clerk })}
+              all={messages.sales.all}
+              options={view.session.clerks.map(({ id, name }) => ({ value: id, label: name }))}
+            />
+            <Picker
+              label={messages.sales.kiosk}
+              value={filters.kiosk}
+              onChange={(kiosk) => set({ kiosk })}
+              all={messages.sales.all}
+              options={view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }))}
+            />
+            <Picker
+              label={messages.sales.payment}
+              value={filters.payment}
+              onChange={(payment) => set({ payment })}
+              all={messages.sales.all}
+              options={toOptions(PAYMENT_KINDS, messages.payment.kinds)}
+            />
+            <Picker
+              label={messages.sales.status}
+              value={filters.status}
+              onChange={(status) => set({ status })}
+              all={messages.sales.all}
+              options={toOptions(STATUSES, messages.sales.statuses)}
+            />
           </>
         )}
       </div>
       <Refunds view={view} />
       <ErrorLine error={search.error} />
       <div className="sales-columns">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-        <section className="sales-list" aria-label={messages.sales.title} tabIndex={0} data-testid="sales" onScroll={search.keepRows}>
-          {search.sales === null && search.error === null && <p className="empty">{messages.state.loadingList}</p>}
-          {search.sales?.length === 0 && (
-            <div className="empty">
-              <h3>{messages.sales.none}</h3>
-              <p>{messages.sales.noneHint}</p>
-            </div>
-          )}
+        <ScrollRegion className="sales-list" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.keepRows}>
+          {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
+          {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
           <ul>
             {search.sales?.map((sale) => (
               <SaleRow
@@ -144,11 +159,11 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             ))}
           </ul>
           {search.more && (
-            <button type="button" className="button sales-more" onClick={search.loadMore}>
+            <Button className="sales-more" onClick={search.loadMore}>
               {messages.sales.more}
-            </button>
+            </Button>
           )}
-        </section>
+        </ScrollRegion>
         <section className="card sales-details" aria-label={messages.sales.details}>
           {shown === null ? (
             <div className="empty">

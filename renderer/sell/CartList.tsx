@@ -5,6 +5,7 @@ import type { Hold } from '../../shared/commands/fields';
 import { lineText } from '../features/orderText';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { type Cart, findPrice, withLine } from './cart';
@@ -64,9 +65,9 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
           );
         })}
       </ul>
-      <button type="button" className="button button-quiet" onClick={singleTap(() => onCart([]))}>
+      <Button kind="quiet" onClick={singleTap(() => onCart([]))}>
         {messages.cart.clear}
-      </button>
+      </Button>
     </section>
   );
 }

@@ -27,11 +27,7 @@ export function ChargeDialog({ amount, currency, warning, onApproved, onClose }:
       <p className="charge" ref={text} tabIndex={-1}>
         {messages.payment.chargeText}
       </p>
-      <DialogActions close={messages.payment.declined} onClose={onClose}>
-        <button type="button" className="button button-primary" onClick={onApproved}>
-          {messages.payment.approved}
-        </button>
-      </DialogActions>
+      <DialogActions close={messages.payment.declined} confirm={messages.payment.approved} onConfirm={onApproved} />
     </Dialog>
   );
 }

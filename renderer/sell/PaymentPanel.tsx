@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { inCoins } from '../../shared/domain/money';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, likelyCash, type Tender } from './tender';
 
@@ -36,7 +36,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   return (
     <div className="payment">
       <fieldset className="payment-kinds" disabled={total === 0}>
-        <legend className="unseen">{messages.payment.how}</legend>
+        <legend className="unseen">{messages.sales.payment}</legend>
         <button
           type="button"
           className="choice payment-kind"
@@ -96,23 +96,13 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
           </button>
         </fieldset>
       )}
-      {typing && tender.kind === 'card' && (
-        <PartDialog
-          total={total}
+      {typing && (
+        <CashDialog
+          kind={tender.kind}
+          total={tender.kind === 'cash' ? due : total}
           currency={currency}
-          onPart={(cash) => {
-            onTender({ kind: 'card', cash });
-            setTyping(false);
-          }}
-          onClose={() => setTyping(false)}
-        />
-      )}
-      {typing && tender.kind === 'cash' && (
-        <GivenDialog
-          due={due}
-          currency={currency}
-          onGiven={(cents) => {
-            onTender({ kind: 'cash', given: cents });
+          onCents={(cents) => {
+            onTender(tender.kind === 'cash' ? { kind: 'cash', given: cents } : { kind: 'card', cash: cents });
             setTyping(false);
           }}
           onClose={() => setTyping(false)}
@@ -122,77 +112,32 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   );
 }
 
-interface GivenDialogProps {
-  readonly due: number;
-  readonly currency: string;
-  readonly onGiven: (cents: number) => void;
-  readonly onClose: () => void;
-}
-
-function GivenDialog({ due, currency, onGiven, onClose }: GivenDialogProps) {
-  const [cents, setCents] = useState(0);
-  const short = cents < due;
-  return (
-    <Dialog title={messages.payment.given} onClose={onClose}>
-      <p className="given-total">
-        {messages.sell.total} <strong>{formatMoney(due, currency)}</strong>
-      </p>
-      <form
-        className="form form-beside"
-        id="given"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (!short) onGiven(cents);
-        }}
-      >
-        <AmountPad label={messages.payment.given} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">
-          {short
-            ? messages.payment.missing(formatMoney(due - cents, currency))
-            : messages.payment.change(formatMoney(cents - due, currency))}
-        </p>
-      </form>
-      <DialogActions close={messages.payment.cancel} onClose={onClose}>
-        <button type="submit" form="given" className="button button-primary" disabled={short}>
-          {messages.payment.take}
-        </button>
-      </DialogActions>
-    </Dialog>
-  );
-}
-
-interface PartDialogProps {
+interface CashDialogProps {
+  readonly kind: Tender['kind'];
   readonly total: number;
   readonly currency: string;
-  readonly onPart: (cash: number) => void;
+  readonly onCents: (cents: number) => void;
   readonly onClose: () => void;
 }
 
-/** How much is paid in cash. The rest is paid by card. */
-function PartDialog({ total, currency, onPart, onClose }: PartDialogProps) {
+/** Asks for an amount of cash: what the customer has given or, for a payment by card, the part that is paid in cash. */
+function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps) {
   const [cents, setCents] = useState(0);
-  const fits = cents > 0 && cents < total && inCoins(cents, currency) === cents;
+  const { given, partInCash, missing, change, charge } = messages.payment;
+  const title = kind === 'cash' ? given : partInCash;
+  const valid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && inCoins(cents, currency) === cents;
+  const rest = formatMoney(Math.max(0, total - cents), currency);
+  const cashOutcome = valid ? change(formatMoney(cents - total, currency)) : missing(rest);
   return (
-    <Dialog title={messages.payment.partInCash} onClose={onClose}>
+    <Dialog title={title} onClose={onClose}>
       <p className="given-total">
         {messages.sell.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
-      <form
-        className="form form-beside"
-        id="part"
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (fits) onPart(cents);
-        }}
-      >
-        <AmountPad label={messages.payment.partInCash} cents={cents} currency={currency} onCents={setCents} />
-        <p className="given-change">{messages.payment.charge(formatMoney(Math.max(0, total - cents), currency))}</p>
-      </form>
-      <DialogActions close={messages.payment.cancel} onClose={onClose}>
-        <button type="submit" form="part" className="button button-primary" disabled={!fits}>
-          {messages.payment.take}
-        </button>
-      </DialogActions>
+      <DialogForm className="form-beside" onSubmit={() => valid && onCents(cents)}>
+        <AmountPad label={title} cents={cents} currency={currency} onCents={setCents} />
+        <p className="given-change">{kind === 'cash' ? cashOutcome : charge(rest)}</p>
+      </DialogForm>
+      <DialogActions confirm={messages.payment.take} disabled={!valid} />
     </Dialog>
   );
 }

@@ -1,17 +1,15 @@
-import { Delete, Grid3x3, LayoutGrid } from 'lucide-react';
+import { Grid3x3, LayoutGrid } from 'lucide-react';
 import { useState } from 'react';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { eraseDigit, QUICK_QUANTITIES, quickQuantity, typeDigit } from './quantity';
 import type { OrderEditor } from './useOrder';
-
-const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
 /** Number of tickets: quick buttons, a keypad, or the keyboard. */
 export function QuantityPad({ event, category, quantity, setQuantity }: OrderEditor) {
   const [keypad, setKeypad] = useState(false);
   const most = Math.min(MAX_TICKETS_PER_BUY, event?.remaining ?? 0, category?.left ?? MAX_TICKETS_PER_BUY);
-  const type = (digit: number) => setQuantity((old) => typeDigit(old, digit));
   return (
     <section className="quantity" aria-label={messages.sell.quantity}>
       <div className="quantity-head">
@@ -22,22 +20,11 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
         </output>
       </div>
       {keypad ? (
-        <div className="keys keys-pad">
-          {DIGITS.map((digit) => (
-            <button key={digit} type="button" className="key" onClick={() => type(digit)}>
-              {digit}
-            </button>
-          ))}
-          <button type="button" className="key key-quiet" aria-label={messages.sell.quick} onClick={() => setKeypad(false)}>
-            <LayoutGrid aria-hidden="true" />
-          </button>
-          <button type="button" className="key" onClick={() => type(0)}>
-            0
-          </button>
-          <button type="button" className="key key-quiet" aria-label={messages.sell.erase} onClick={() => setQuantity(eraseDigit)}>
-            <Delete aria-hidden="true" />
-          </button>
-        </div>
+        <Keypad
+          onDigit={(digit) => setQuantity((old) => typeDigit(old, digit))}
+          onErase={() => setQuantity(eraseDigit)}
+          corner={{ label: messages.sell.quick, icon: LayoutGrid, onPress: () => setKeypad(false) }}
+        />
       ) : (
         <div className="keys">
           {QUICK_QUANTITIES.map((n) => (

@@ -1,5 +1,6 @@
 import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
+import type { PendingSale } from '../../shared/api/till';
 import { computeRefund, computeTakings } from '../../shared/domain/takings';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots } from '../features/AgreementDots';
@@ -9,8 +10,10 @@ import type { PrintProgress } from '../features/printStage';
 import { withHeld } from '../features/stock';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
 import { formatMoney } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
 import { type Cart, countTickets } from './cart';
 import { reducedOffer, type SaleState } from './useSale';
 
@@ -50,22 +53,14 @@ export function ResultPanel(props: ResultPanelProps) {
   );
 }
 
-function Content({
-  state,
-  agreed,
-  view,
-  printing,
-  undoneHere,
-  ordering,
-  onPrint,
-  onUndo,
-  onBegin,
-  onChange,
-  onCancel,
-  onDismiss,
-}: ResultPanelProps) {
+function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProps) {
   const { currency } = view.site;
   const offline = isOffline(view);
+  const orderLine = ({ order }: PendingSale) => (
+    <p className="result-quiet">
+      {orderText(order.items, view.events)} · {formatMoney(order.expects, currency)}
+    </p>
+  );
   switch (state.kind) {
     case 'idle':
       if (offline ? localTicketsLeft(view) === 0 : view.connection !== 'selling')
@@ -87,9 +82,7 @@ function Content({
         <>
           <Head icon={Hourglass} title={messages.result.selling} />
           <p>{offline ? messages.reserve.saving : messages.result.sellingHint}</p>
-          <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
-          </p>
+          {orderLine(state.pending)}
         </>
       );
     case 'checking':
@@ -97,12 +90,8 @@ function Content({
         <>
           <Head icon={Hourglass} title={messages.result.checking} />
           <p>{offline ? messages.reserve.checking : messages.result.checkingText}</p>
-          <button type="button" className="button" onClick={onCancel}>
-            {messages.result.cancelSale}
-          </button>
-          <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
-          </p>
+          <Button onClick={props.onCancel}>{messages.result.cancelSale}</Button>
+          {orderLine(state.pending)}
         </>
       );
     case 'cancelling':
@@ -110,9 +99,7 @@ function Content({
         <>
           <Head icon={Hourglass} title={messages.result.cancelling} />
           <p>{messages.result.cancellingText}</p>
-          <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
-          </p>
+          {orderLine(state.pending)}
         </>
       );
     case 'cancelled':
@@ -120,25 +107,20 @@ function Content({
         <>
           <Head icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
-          <p className="result-quiet">
-            {orderText(state.pending.order.items, view.events)} · {formatMoney(state.pending.order.expects, currency)}
-          </p>
-          <button type="button" className="button" onClick={onDismiss}>
-            {messages.result.dismiss}
-          </button>
+          {orderLine(state.pending)}
+          <Button onClick={onDismiss}>{messages.common.ok}</Button>
         </>
       );
     case 'sold': {
       const { sold } = state;
-      const progress = state.printed ? 'printed' : printing;
+      const progress = state.printed ? 'printed' : props.printing;
       const { change, kind } = sold.payment;
       const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
       return (
         <>
           <Head icon={CircleCheckBig} title={messages.result.sold} />
           {change > 0 && <Cash label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-          <section className="result-details" tabIndex={0}>
+          <ScrollRegion className="result-details">
             <p className="result-total">
               {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
             </p>
@@ -158,20 +140,18 @@ function Content({
                 ))}
               </ul>
             )}
-          </section>
+          </ScrollRegion>
           <p className="result-agreed" data-unreported={sold.unreported}>
             <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
             {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
-            {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={agreed} />}
+            {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={props.agreed} />}
           </p>
           <div className="result-actions">
             <span className="result-printed">{messages.result[progress]}</span>
-            <button type="button" className="button" onClick={singleTap(() => onPrint(sold.sale))}>
-              {progress === 'notPrinted' ? messages.result.print : messages.result.reprint}
-            </button>
-            <button type="button" className="button" onClick={singleTap(() => onUndo(sold.sale))}>
-              {messages.result.undo}
-            </button>
+            <Button onClick={singleTap(() => props.onPrint(sold.sale))}>
+              {progress === 'notPrinted' ? messages.common.print : messages.result.reprint}
+            </Button>
+            <Button onClick={singleTap(() => props.onUndo(sold.sale))}>{messages.result.undo}</Button>
           </div>
         </>
       );
@@ -182,8 +162,8 @@ function Content({
       return (
         <>
           <Head icon={Undo2} title={messages.result.undone} />
-          {undoneHere && cash > 0 && <Cash label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
-          {undoneHere && card > 0 && <p>{messages.result.backByCard(formatMoney(card, currency))}</p>}
+          {props.undoneHere && cash > 0 && <Cash label={messages.result.giveBack} amount={formatMoney(cash, currency)} />}
+          {props.undoneHere && card > 0 && <p>{messages.result.backByCard(formatMoney(card, currency))}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(sale)}</p>
         </>
@@ -201,20 +181,16 @@ function Content({
             <p>{messages.payment.charged}</p>
           )}
           {ordering && (
-            <button type="button" className="button button-primary" onClick={onDismiss}>
-              {messages.result.dismiss}
-            </button>
+            <Button kind="primary" onClick={onDismiss}>
+              {messages.common.ok}
+            </Button>
           )}
           {!ordering && offer !== null && (
-            <button type="button" className="button button-primary" disabled={view.connection !== 'selling'} onClick={() => onBegin(offer)}>
+            <Button kind="primary" disabled={view.connection !== 'selling'} onClick={() => props.onBegin(offer)}>
               {offer.length === 1 ? messages.result.offer(countTickets(offer)) : messages.result.offerSeveral(countTickets(offer))}
-            </button>
+            </Button>
           )}
-          {!ordering && (
-            <button type="button" className="button" onClick={() => onChange(state.pending.order.items)}>
-              {messages.result.change}
-            </button>
-          )}
+          {!ordering && <Button onClick={() => props.onChange(state.pending.order.items)}>{messages.result.change}</Button>}
         </>
       );
     }

@@ -75,6 +75,10 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const sell = () => {
     if (disabledReason === null) begin({ cart, tender: order.tender, hold: hold?.id });
   };
+  const undo = async (id: string) => {
+    const needsDialog = await sale.undo(id);
+    if (needsDialog) setVoiding(id);
+  };
   /** The customer of a refused sale still pays in the same way. */
   const refused = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const again = refused === null ? EXACT_CASH : toTender(refused.payment);
@@ -127,7 +131,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
 
   return (
     <div className="sell" ref={screen}>
-      <section className="events" aria-label={messages.sell.events}>
+      <section className="events" aria-label={messages.events.title}>
         {event === null && (
           <div className="empty">
             <h2>{view.events.length === 0 ? messages.sell.noEvents : messages.sell.allOver}</h2>
@@ -192,7 +196,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             undoneHere={sale.undoneHere}
             ordering={sale.unseen}
             onPrint={onPrint}
-            onUndo={(id) => void sale.undo(id).then((needsDialog) => needsDialog && setVoiding(id))}
+            onUndo={(id) => void undo(id)}
             onBegin={(offer) => begin({ cart: offer, tender: again, hold: refused?.hold })}
             onChange={(changed) => {
               sale.dismiss();

@@ -2,6 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/api/responses';
 import { inCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
 import { countTickets, findShortage, repriced, totalPrice } from './cart';
 import { PaymentPanel } from './PaymentPanel';
@@ -56,16 +57,16 @@ export function Till({
           ) : (
             <>
               <span className="label">{messages.sell.total}</span>
-              <span>{messages.cart.count(n)}</span>
+              <span>{messages.common.tickets(n)}</span>
             </>
           )}
         </span>
         <output className="till-amount">{amount}</output>
       </p>
       {disabledReason === 'new_price' ? (
-        <button type="button" className="button payment" onClick={() => setCart(today)}>
+        <Button className="payment" onClick={() => setCart(today)}>
           {messages.cart.newPrice(formatMoney(totalPrice(today), currency))}
-        </button>
+        </Button>
       ) : (
         <PaymentPanel tender={tender} total={total} due={due} currency={currency} onTender={setTender} />
       )}

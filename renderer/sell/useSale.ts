@@ -190,11 +190,10 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
       // A second tap before the screen has changed must not sell again.
       if (savedTill().pending === null) void sell({ id: newRequestId(), order });
     },
-    cancelSale() {
-      if (state.kind === 'checking')
-        void cancel
-          .run({ op: 'cancel', target: state.pending.id })
-          .then((response) => response?.ok === false && toast(refusalError(response)));
+    async cancelSale() {
+      if (state.kind !== 'checking') return;
+      const response = await cancel.run({ op: 'cancel', target: state.pending.id });
+      if (response?.ok === false) toast(refusalError(response));
     },
     dismiss: () => canBegin(state) && enter({ kind: 'idle' }),
     async undo(sale) {

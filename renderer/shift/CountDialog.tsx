@@ -8,6 +8,7 @@ import { eraseCents, NumberField, typeCents } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
@@ -77,22 +78,20 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
           {messages.shift.counted} <strong>{formatMoney(counted, currency)}</strong>
         </p>
         {differs && (
-          <button type="button" className="button button-danger" disabled={blocked} onClick={() => void close()}>
+          <Button kind="danger" disabled={blocked} onClick={() => void close()}>
             {texts.closeWith(formatMoney(counted, currency))}
-          </button>
+          </Button>
         )}
-        <button type="button" className="button" onClick={onClose}>
-          {messages.shift.cancel}
-        </button>
-        <button
+        <Button onClick={onClose}>{messages.common.cancel}</Button>
+        <Button
           type="submit"
-          onClick={(click) => differs && isRepeatedTap(click) && click.preventDefault()}
           form="count"
-          className="button button-primary"
+          kind="primary"
+          onClick={(click) => differs && isRepeatedTap(click) && click.preventDefault()}
           disabled={blocked}
         >
           {differs ? texts.again : texts.done}
-        </button>
+        </Button>
       </div>
       {dialog}
     </Dialog>

@@ -5,6 +5,7 @@ import { SHIFT_KINDS, type ShiftView, type SumsByKind } from '../../shared/domai
 import { computeTakings } from '../../shared/domain/takings';
 import { routeQuery } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatMoney, formatTimestamp } from '../ui/format';
 
@@ -25,7 +26,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
         <p>
           {openedText(shift, view)}
           {shift.closed !== null &&
-            ` ${messages.shift.closedAt(clerkName(shift.closed.clerk, view), formatTimestamp(shift.closed.at, timeZone))}`}
+            ` ${messages.shift.closedAt(findName(view.session.clerks, shift.closed.clerk), formatTimestamp(shift.closed.at, timeZone))}`}
         </p>
       </header>
       {shift.closed === null && <Unreported shift={shift} view={view} />}
@@ -48,10 +49,10 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
       <table className="figures">
         <thead>
           <tr>
-            <th scope="col">{messages.shift.payment}</th>
-            <th scope="col">{messages.shift.tickets}</th>
+            <th scope="col">{messages.sales.payment}</th>
+            <th scope="col">{messages.reports.tickets}</th>
             <th scope="col">{messages.shift.sold}</th>
-            <th scope="col">{messages.shift.back}</th>
+            <th scope="col">{messages.reports.back}</th>
           </tr>
         </thead>
         <tbody>
@@ -130,11 +131,7 @@ export function cashSince({ reportedSince, cancelledSince }: NonNullable<ShiftVi
 
 /** The clerk and the time of opening. */
 export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskView): string {
-  return messages.shift.opened(clerkName(clerk, view), kiosk, formatTimestamp(openedAt, view.site.timeZone));
-}
-
-function clerkName(id: string, { session }: KioskView): string {
-  return session.clerks.find((clerk) => clerk.id === id)?.name ?? id;
+  return messages.shift.opened(findName(view.session.clerks, clerk), kiosk, formatTimestamp(openedAt, view.site.timeZone));
 }
 
 function reportTitle({ closed, shift }: ShiftView): string {

@@ -8,8 +8,10 @@ import { routeQuery } from '../api/queries';
 import { DrawerDialog, type Step } from '../features/DrawerDialog';
 import { PdfButton } from '../features/ExportButton';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { EmptyState, PageHead, ScrollRegion } from '../ui/layout';
 import { CountDialog } from './CountDialog';
 import { cashSince, ShiftReport } from './ShiftReport';
 
@@ -41,57 +43,46 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const shown = looked === null ? own : listed(looked);
   return (
     <div className="page shift">
-      <div className="page-head">
-        <h2>{messages.shift.title}</h2>
-        <div className="page-actions">
-          {session.shift === null ? (
-            <button type="button" className="button button-primary" disabled={!allows(session, ['sell'])} onClick={() => setStep('open')}>
-              {messages.shift.open}
-            </button>
-          ) : (
-            <>
-              <button type="button" className="button" onClick={() => setStep('in')}>
-                <ArrowDownToLine aria-hidden="true" />
-                {messages.shift.in}
-              </button>
-              <button type="button" className="button" onClick={() => setStep('out')}>
-                <ArrowUpFromLine aria-hidden="true" />
-                {messages.shift.out}
-              </button>
-              <button type="button" className="button button-primary" onClick={() => setCounting(session.shift)}>
-                <LockKeyhole aria-hidden="true" />
-                {messages.shift.close}
-              </button>
-            </>
-          )}
-        </div>
-      </div>
+      <PageHead title={messages.shift.title}>
+        {session.shift === null ? (
+          <Button kind="primary" disabled={!allows(session, ['sell'])} onClick={() => setStep('open')}>
+            {messages.shift.open}
+          </Button>
+        ) : (
+          <>
+            <Button icon={ArrowDownToLine} onClick={() => setStep('in')}>
+              {messages.shift.in}
+            </Button>
+            <Button icon={ArrowUpFromLine} onClick={() => setStep('out')}>
+              {messages.shift.out}
+            </Button>
+            <Button kind="primary" icon={LockKeyhole} onClick={() => setCounting(session.shift)}>
+              {messages.shift.close}
+            </Button>
+          </>
+        )}
+      </PageHead>
       <ErrorLine error={error} />
       <div className="shift-columns">
         <div className="card shift-shown printable">
           {counting !== null ? null : shown === null ? (
-            <div className="empty">
-              <h3>{messages.shift.none}</h3>
-              <p>{messages.shift.noneHint}</p>
-            </div>
+            <EmptyState title={messages.shift.none} hint={messages.shift.noneHint} />
           ) : (
             <>
               <ShiftReport shift={shown} view={view} />
               {shown.closed === null && shown.shift !== session.shift?.shift && session.clerk?.permissions.includes('clerks') === true && (
-                <button type="button" className="button not-printed" onClick={() => setCounting(shown)}>
-                  <LockKeyhole aria-hidden="true" />
+                <Button icon={LockKeyhole} className="not-printed" onClick={() => setCounting(shown)}>
                   {messages.shift.closeFor(shown.shift)}
-                </button>
+                </Button>
               )}
               <PdfButton name={shown.closed === null ? `x-report-shift-${shown.shift}` : `z-report-${shown.closed.z}`} />
             </>
           )}
         </div>
         {mayList && (
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard
-          <section className="card shift-list" aria-label={messages.shift.list} tabIndex={0}>
+          <ScrollRegion className="card shift-list" aria-label={messages.shift.list}>
             <h3>{messages.shift.list}</h3>
-            {shifts === null && error === null && <p className="empty">{messages.state.loadingList}</p>}
+            {shifts === null && error === null && <p className="empty">{messages.common.wait}</p>}
             {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
             <ul>
               {shifts?.map((shift) => (
@@ -119,7 +110,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 </li>
               ))}
             </ul>
-          </section>
+          </ScrollRegion>
         )}
       </div>
       {step !== null && (

@@ -6,6 +6,7 @@ import { send } from '../api/call';
 import { windowMode } from '../api/queries';
 import { ApprovalDialog } from '../features/ApprovalDialog';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { type DisplayError, ErrorCode, refusalError } from '../ui/errors';
 
@@ -59,9 +60,9 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
             {step.why.code !== null && <ErrorCode code={step.why.code} />}
           </p>
           <div className="dialog-actions">
-            <button type="button" className="button button-primary" onClick={close}>
-              {messages.leave.stay}
-            </button>
+            <Button kind="primary" onClick={close}>
+              {messages.common.cancel}
+            </Button>
           </div>
         </Dialog>
       )}
@@ -75,11 +76,7 @@ function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }
   return (
     <Dialog title={messages.leave.title} onClose={() => onEnd(null)}>
       <p>{messages.leave.noClerks}</p>
-      <DialogActions close={messages.leave.stay} onClose={() => onEnd(null)}>
-        <button type="button" className="button button-primary" onClick={() => void leave()}>
-          {messages.leave.open}
-        </button>
-      </DialogActions>
+      <DialogActions confirm={messages.leave.open} onConfirm={() => void leave()} />
     </Dialog>
   );
 }

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react';
+import { useState } from 'react';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { PERMISSIONS } from '../../shared/constants';
 import { makeSlug } from '../features/slug';
@@ -6,8 +6,9 @@ import { useAction } from '../features/useAction';
 import { Keypad } from '../input/Keypad';
 import { PIN_DIGITS_MAX, PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
+import { TextField } from '../ui/fields';
 
 /** Creates the first manager of a site. */
 export function SetUpDialog({ onClose }: { onClose: () => void }) {
@@ -19,8 +20,7 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const wrong = again.length >= pin.length && again !== pin;
   const ready = name.trim() !== '' && pin.length >= PIN_DIGITS_MIN && again === pin;
 
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
+  const submit = async () => {
     if (!ready || busy) return;
     const action: ClerkRequest['action'] = {
       kind: 'add',
@@ -36,18 +36,9 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title={messages.setUp.title} onClose={onClose}>
       <p>{messages.setUp.text}</p>
-      <form className="form" id="set-up" onSubmit={submit}>
+      <DialogForm onSubmit={submit}>
         <div className="form-row">
-          <label className="field">
-            <span>{messages.setUp.name}</span>
-            <input
-              autoComplete="off"
-              autoCapitalize="words"
-              maxLength={60}
-              value={name}
-              onChange={(typed) => setName(typed.target.value)}
-            />
-          </label>
+          <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
           <PinField label={messages.setUp.pin} pin={pin} onPin={setPin} keypad={false} focused={false} onFocus={() => setField('pin')} />
           <PinField
             label={messages.setUp.again}
@@ -64,12 +55,8 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
         />
         {wrong && again !== '' && <p className="dialog-warning">{messages.setUp.differ}</p>}
         <ErrorLine error={error} />
-      </form>
-      <DialogActions close={messages.setUp.later} onClose={onClose}>
-        <button type="submit" form="set-up" className="button button-primary" disabled={!ready || busy}>
-          {messages.setUp.create}
-        </button>
-      </DialogActions>
+      </DialogForm>
+      <DialogActions close={messages.common.later} confirm={messages.setUp.create} disabled={!ready || busy} />
       {dialog}
     </Dialog>
   );

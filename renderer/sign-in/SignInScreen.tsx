@@ -7,6 +7,7 @@ import type { ClerkView } from '../../shared/domain/clerks';
 import { useCall } from '../api/queries';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import type { DisplayError } from '../ui/errors';
 import { ErrorLine, ErrorText } from '../ui/errors';
@@ -63,9 +64,9 @@ export function SignInScreen({ view }: { view: KioskView }) {
         ) : (
           <>
             <PinField key={clerk.id} label={messages.signIn.pin(clerk.name)} pin={pin} onPin={setPin} disabled={busy} />
-            <button type="submit" className="button button-primary button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
-              {busy ? messages.signIn.busy : locked?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
-            </button>
+            <Button type="submit" kind="primary" className="button-large" disabled={busy || pin.length < PIN_DIGITS_MIN}>
+              {busy ? messages.common.wait : locked?.id === clerk.id ? messages.signIn.unlock : messages.signIn.enter}
+            </Button>
             <FailureLine failure={data?.ok === false ? data : null} />
             <ErrorLine error={error} />
           </>

@@ -1,6 +1,10 @@
-import { type MouseEvent, type ReactNode, useId, useRef } from 'react';
+import { createContext, type FormEvent, type MouseEvent, type ReactNode, useContext, useId, useRef } from 'react';
 import { flushSync } from 'react-dom';
+import { messages } from '../messages';
+import { Button } from './Button';
 import { useLayoutEffect } from './effects';
+
+const DialogContext = createContext({ formId: '', onClose: () => {} });
 
 interface DialogProps {
   readonly title: string;
@@ -15,6 +19,7 @@ interface DialogProps {
 export function Dialog({ title, className = '', finished = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
   const heading = useId();
+  const formId = useId();
   // Close it before it is removed from the page; otherwise the focus does not return.
   useLayoutEffect(() => {
     const dialog = ref.current;
@@ -23,7 +28,7 @@ export function Dialog({ title, className = '', finished = false, onClose, child
     if (document.activeElement instanceof HTMLFormElement) dialog?.querySelector<HTMLElement>('input, select, button')?.focus();
     return () => dialog?.close();
   }, []);
-  // The event is late: the dialog may have been opened again.
+  // The close event is asynchronous, so the dialog may have been opened again by now.
   const closed = () => {
     if (ref.current?.open === false) onClose();
   };
@@ -45,26 +50,52 @@ export function Dialog({ title, className = '', finished = false, onClose, child
       onClose={closed}
     >
       <h2 id={heading}>{title}</h2>
-      {children}
+      <DialogContext.Provider value={{ formId, onClose }}>{children}</DialogContext.Provider>
     </dialog>
   );
 }
 
+/** The form of a dialog. The confirm button of `DialogActions` submits it. */
+export function DialogForm({ className = '', onSubmit, children }: { className?: string; onSubmit: () => void; children: ReactNode }) {
+  const { formId } = useContext(DialogContext);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    onSubmit();
+  };
+  return (
+    <form className={`form ${className}`} id={formId} onSubmit={submit}>
+      {children}
+    </form>
+  );
+}
+
 interface DialogActionsProps {
-  /** The button that changes nothing. */
-  readonly close: string;
-  readonly onClose: () => void;
+  /** The label of the button that closes the dialog without changing anything. The default is "Cancel". */
+  readonly close?: string;
+  /** The label of the confirm button. Without it, there is no such button. */
+  readonly confirm?: string | undefined;
+  /** Whether the confirm button is red. */
+  readonly danger?: boolean;
+  readonly disabled?: boolean;
+  /** What the confirm button does. By default it submits the `DialogForm`. */
+  readonly onConfirm?: () => void;
+  /** Shown between the two buttons. */
   readonly children?: ReactNode;
 }
 
-/** The buttons of a dialog. */
-export function DialogActions({ close, onClose, children }: DialogActionsProps) {
+/** The row of buttons at the bottom of a dialog. */
+export function DialogActions({ close = messages.common.cancel, confirm, danger, disabled, onConfirm, children }: DialogActionsProps) {
+  const { formId, onClose } = useContext(DialogContext);
+  const action = onConfirm === undefined ? ({ type: 'submit', form: formId } as const) : { onClick: onConfirm };
   return (
     <div className="dialog-actions">
-      <button type="button" className="button" onClick={onClose}>
-        {close}
-      </button>
+      <Button onClick={onClose}>{close}</Button>
       {children}
+      {confirm !== undefined && (
+        <Button kind={danger ? 'danger' : 'primary'} disabled={disabled} {...action}>
+          {confirm}
+        </Button>
+      )}
     </div>
   );
 }

@@ -140,7 +140,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
   it('are translated if they have words', () => {
     const same = [...texts].filter(([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text));
     // Names of languages, of the system, and words that are the same in both.
-    const allowed = /^(locale|theme\.system|header\.|.*\.(kiosk|tickets?|status)$)/;
+    const allowed = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
     expect(same.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
   });
 });

@@ -10,7 +10,6 @@ export const signIn: Catalogue['signIn'] = {
   demo: (pin) => `Die Demo-PIN lautet ${pin}.`,
   choose: 'Zuerst einen Namen wählen.',
   pin: (name) => `PIN für ${name}`,
-  busy: 'Einen Moment …',
   unlock: 'Entsperren',
   enter: 'Anmelden',
   failures: {
@@ -25,16 +24,12 @@ export const signIn: Catalogue['signIn'] = {
 export const clerkMenu: Catalogue['clerkMenu'] = {
   open: (name) => `${name}: Schicht, Sperren und Abmelden`,
   title: 'An diesem Kiosk',
-  operator: 'Keine Mitarbeiter',
   noShift: 'Keine Schicht offen',
   shift: (n) => `Schicht ${n} offen`,
   lock: 'Bildschirm sperren',
   lockHint: 'Der Warenkorb bleibt erhalten. Entsperren mit PIN.',
   signOut: 'Abmelden',
   signOutHint: 'Die Schicht bleibt offen, bis die Kasse gezählt ist.',
-  toShift: 'Schicht und Kasse',
-  looks: 'Sprache und Darstellung',
-  close: 'Schließen',
 };
 
 export const approval: Catalogue['approval'] = {
@@ -43,7 +38,6 @@ export const approval: Catalogue['approval'] = {
   who: 'Genehmigt von',
   pin: 'PIN',
   nobody: 'An diesem Standort hat niemand die Berechtigung dafür.',
-  cancel: 'Abbrechen',
   allow: 'Genehmigen',
 };
 
@@ -52,7 +46,6 @@ export const leave: Catalogue['leave'] = {
   title: 'Diesen Kiosk beenden?',
   text: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Offene Warenkörbe gehen verloren. Nötig ist die PIN eines Mitarbeiters, der Kioske verwalten darf.',
   noClerks: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Da noch keine Mitarbeiter angelegt sind, ist keine PIN nötig.',
-  stay: 'Abbrechen',
   busy: 'Kiosk wird beendet …',
   failed: (why: string) => `Dieser Kiosk ließ sich nicht beenden: ${why}`,
 };
@@ -62,22 +55,16 @@ export const setUp: Catalogue['setUp'] = {
   text: 'Danach meldet sich jeder mit einer PIN an, und jeder Verkauf ist einem Mitarbeiter zugeordnet. Die Leitung kann Mitarbeiter, Veranstaltungen und Kioske anlegen.',
   strip: 'Noch keine Mitarbeiter: Jeder hat Vollzugriff.',
   open: 'Leitung anlegen',
-  name: 'Name',
   pin: 'PIN, 4 bis 12 Ziffern',
   again: 'PIN wiederholen',
   differ: 'Die PINs stimmen nicht überein.',
-  later: 'Später',
   create: 'Anlegen',
 };
 
 export const clerks: Catalogue['clerks'] = {
-  title: 'Mitarbeiter',
   add: 'Neuer Mitarbeiter',
-  saved: (name) => `${name} wurde gespeichert.`,
   none: 'Keine Mitarbeiter',
   inactive: 'Anmeldung gesperrt',
-  change: 'Ändern',
-  changeThis: (name) => `${name} ändern`,
   manager: 'Leitung: alle Berechtigungen',
   nothing: 'Keine Berechtigungen',
   may: 'Berechtigungen',

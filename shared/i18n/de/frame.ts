@@ -2,6 +2,27 @@
 
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
+import { ticketCount } from './plurals';
+
+export const common: Catalogue['common'] = {
+  cancel: 'Abbrechen',
+  close: 'Schließen',
+  ok: 'OK',
+  done: 'Fertig',
+  later: 'Später',
+  open: 'Öffnen',
+  edit: 'Ändern',
+  editThis: (name) => `${name} ändern`,
+  save: 'Speichern',
+  saved: (name) => `${name} wurde gespeichert.`,
+  print: 'Drucken',
+  refund: 'Erstatten',
+  name: 'Name',
+  reason: 'Grund',
+  wait: 'Einen Moment …',
+  kiosk: (id) => `Kiosk ${id}`,
+  tickets: ticketCount,
+};
 
 export const nav: Catalogue['nav'] = {
   sell: 'Kasse',
@@ -18,8 +39,6 @@ export const nav: Catalogue['nav'] = {
   console: 'Konsole',
   label: 'Seiten',
 };
-
-export const header: Catalogue['header'] = { kiosk: (id) => `Kiosk ${id}` };
 
 export const majority: Catalogue['majority'] = {
   starting: 'Wartet auf Mehrheit',
@@ -38,9 +57,7 @@ export const majority: Catalogue['majority'] = {
 
 export const state: Catalogue['state'] = {
   loading: 'Startet …',
-  loadingList: 'Einen Moment …',
   cantStart: 'Dieser Kiosk kann nicht starten und versucht es weiter',
-  close: 'Schließen',
   problem: 'Dieser Kiosk wurde gestoppt',
   founding: 'Der Standort ist noch nicht eröffnet',
   learner: 'Dieser Kiosk ist noch kein Mitglied',
@@ -88,15 +105,12 @@ export const openSales: Catalogue['openSales'] = {
     n === 1 ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt' : `${n} Verkäufe getrennter Kioske sind nicht gedruckt`,
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
   look: 'Ansehen',
-  close: 'Schließen',
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
   voidedText: (id) => `Als Verkauf ${id} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
   unfinished: 'Der Druck wurde nicht abgeschlossen. Beim Nachdruck werden diese Tickets als Kopien gekennzeichnet.',
   cancelSale: 'Verkauf abbrechen',
-  print: 'Drucken',
-  seen: 'OK',
   sale: (id, numbers, n) => `Verkauf ${id} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printSale: (id) => `Verkauf ${id} drucken`,
   what: (lines) => lines.join(' + '),
@@ -107,7 +121,6 @@ export const errorCode: Catalogue['errorCode'] = (kiosk, code) => (kiosk === nul
 
 export const exports: Catalogue['exports'] = {
   pdf: 'PDF',
-  open: 'Öffnen',
   csv: 'CSV',
   saved: (file) => `Gespeichert als ${file}`,
   savedRows: (file, rows) => `${rows} Zeilen gespeichert als ${file}`,
@@ -115,8 +128,6 @@ export const exports: Catalogue['exports'] = {
 
 export const settings: Catalogue['settings'] = {
   title: 'Sprache und Darstellung',
-  open: 'Sprache und Darstellung',
-  close: 'Fertig',
   lock: 'Bildschirm bei Inaktivität sperren',
   minutes: (n) => (n === 0 ? 'Nie' : `${n} min`),
   sound: 'Töne nach Verkauf und Scan',

@@ -19,12 +19,10 @@ export const assistant: Catalogue['assistant'] = {
   codeTitle: (id: number, name: string) => `Code für Kiosk ${id}, ${name}`,
   code: 'Code',
   codeHint: 'Vier Gruppen zu fünf Buchstaben und Ziffern. Sie haben den Code getrennt von der Datei erhalten.',
-  open: 'Öffnen',
   opening: 'Wird geöffnet …',
   back: 'Zurück',
   optionsTitle: (id: number, name: string, place: string) => `Das ist Kiosk ${id}, ${name} (${place})`,
   printer: 'Ticketdrucker',
-  folder: 'Als PDF speichern',
   testPrint: 'Testseite drucken',
   printing: 'Wird gesendet …',
   tested: 'Die Testseite wurde an den Drucker gesendet.',
@@ -72,7 +70,6 @@ export const kiosks: Catalogue['kiosks'] = {
   removeThis: (id) => `Kiosk ${id} entfernen`,
   removeTitle: (id) => `Kiosk ${id} vom Standort entfernen?`,
   removeText: 'Er verkauft dann nicht mehr, und seine Stimme zählt nicht mehr. Nach dem Entfernen kann er ausgeschaltet werden.',
-  cancel: 'Abbrechen',
   readmit: 'Wieder zulassen',
   readmitThis: (id) => `Kiosk ${id} wieder zulassen`,
   lead: 'Als Hauptkiosk',
@@ -112,8 +109,6 @@ export const mesh: Catalogue['mesh'] = {
   one: (a, b) => `Nur Kiosk ${a} erreicht Kiosk ${b}`,
   keyBoth: 'Beide Richtungen',
   keyOne: 'Nur eine Richtung',
-  keyNone: 'Nicht verbunden',
-  keyLeader: 'Hauptkiosk',
 };
 
 export const membership: Catalogue['membership'] = {

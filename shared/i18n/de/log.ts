@@ -30,7 +30,6 @@ export const log: Catalogue['log'] = {
   oldest: 'Älteste',
   jump: 'Gehe zu Nr.',
   go: 'Los',
-  filter: 'Veranstaltung',
   allEvents: 'Alle Veranstaltungen',
   noSlot: (slot, first, last) => `Eintrag ${slot} gibt es nicht. Das Protokoll reicht von ${first} bis ${last}.`,
   empty: 'Noch nichts im Protokoll',
@@ -40,12 +39,9 @@ export const log: Catalogue['log'] = {
   leader: (id) => (id === null ? 'Kein Hauptkiosk' : `Hauptkiosk ${id}`),
   applied: (slot) => `Bis Nr. ${slot}`,
   columns: { slot: 'Eintrag', ballot: 'Runde', kiosk: 'Kiosk', what: 'Vorgang' },
-  kiosk: (id) => `Kiosk ${id}`,
-  print: (sale) => `Verkauf ${sale} drucken`,
   details: (slot, n) => `Alle ${n} Befehle in Eintrag ${slot}`,
   detailsShort: (n) => `Alle ${n}`,
   detailsTitle: (slot) => `Eintrag ${slot}`,
-  close: 'Schließen',
   founding: (members, events) => `Standort eröffnet von Kiosken ${members} mit ${events}`,
   noOp: 'Leerer Eintrag',
   time: 'Zeitablauf: Verkaufsschluss oder Ende einer Reservierung',
@@ -155,7 +151,6 @@ export const commands: Catalogue['commands'] = {
 };
 
 export const commandConsole: Catalogue['commandConsole'] = {
-  title: 'Konsole',
   prompt: 'Befehl',
   run: 'Ausführen',
   running: '…',

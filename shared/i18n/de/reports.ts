@@ -9,10 +9,7 @@ export const shift: Catalogue['shift'] = {
   z: (n) => `Z-Bericht ${n}`,
   opened: (name, kiosk, at) => `${name}, Kiosk ${kiosk}, geöffnet ${at}.`,
   closedAt: (name, at) => `Geschlossen von ${name}, ${at}.`,
-  payment: 'Zahlungsart',
-  tickets: 'Tickets',
   sold: 'Verkauft',
-  back: 'Erstattet',
   float: 'Anfangsbestand',
   cashSold: 'Barverkäufe',
   cashBack: 'Barerstattungen',
@@ -34,8 +31,6 @@ export const shift: Catalogue['shift'] = {
   list: 'Berichte',
   moved: { in: (amount) => `${amount} eingelegt.`, out: (amount) => `${amount} entnommen.` },
   listEmpty: 'Es wurde noch keine Schicht geöffnet.',
-  reason: 'Grund',
-  cancel: 'Abbrechen',
   count: {
     title: 'Kassenabschluss',
     text: 'Alle Scheine und Münzen in der Kasse zählen. Der Sollbestand steht danach im Z-Bericht.',
@@ -55,7 +50,6 @@ export const shift: Catalogue['shift'] = {
 };
 
 export const reports: Catalogue['reports'] = {
-  title: 'Berichte',
   revenue: 'Umsatz',
   tickets: 'Tickets',
   sales: 'Verkäufe',

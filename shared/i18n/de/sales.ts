@@ -6,7 +6,6 @@ import { ticketCount } from './plurals';
 export const sales: Catalogue['sales'] = {
   correct: 'Zahlung korrigieren',
   correctText: 'Wie wurde bezahlt? Eine Korrektur ist bis zum Kassenabschluss möglich.',
-  title: 'Verkäufe',
   text: 'Ticket- oder Verkaufsnummer',
   when: 'Zeit',
   period: 'Zeitraum',
@@ -29,11 +28,8 @@ export const sales: Catalogue['sales'] = {
   tickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'gedruckt' : `${times}-mal gedruckt`),
   states: { good: 'gültig', used: 'entwertet', void: 'erstattet' },
-  undone: 'Erstattet',
   partly: (n) => `${n} erstattet`,
   approver: (name) => `genehmigt von ${name}`,
-  print: 'Drucken',
-  void: 'Erstatten',
 };
 
 export const refunds: Catalogue['refunds'] = {
@@ -42,18 +38,13 @@ export const refunds: Catalogue['refunds'] = {
     `Abgesagt: noch ${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`} mit ${ticketCount(n)} zu erstatten, ${amount}.`,
   cash: (amount) => `Davon ${amount} in bar.`,
   none: 'Es ist nichts mehr zu erstatten.',
-  list: 'Erstatten',
-  refund: 'Erstatten',
-  refundSale: (sale) => `Verkauf ${sale} erstatten`,
   reason: 'Veranstaltung abgesagt',
-  close: 'Schließen',
 };
 
 export const voiding: Catalogue['voiding'] = {
   title: (sale) => `Verkauf ${sale} erstatten?`,
   refund: (amount, kind) => `${amount} erstatten (${kind}).`,
   text: 'Die Tickets werden ungültig und gehen zurück in den Verkauf.',
-  reason: 'Grund',
   reasons: {
     changed: 'Kundenwunsch',
     wrong: 'Falsche Tickets',
@@ -84,9 +75,7 @@ export const gate: Catalogue['gate'] = {
   today: 'Heutige Veranstaltungen',
   none: 'Heute ist keine Veranstaltung. Bitte eine wählen.',
   last: 'Letzter Scan',
-  asking: 'Wird geprüft …',
   delayed: 'Verzögerte Scans',
-  askingText: 'Warten auf Bestätigung der anderen Kioske.',
   ready: 'Bereit zum Scannen',
   readyText: 'Den Code auf dem Ticket scannen.',
   earlier: 'Bisherige Scans',

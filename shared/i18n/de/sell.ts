@@ -2,11 +2,10 @@
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import type { Catalogue } from '../catalogue';
-import { saleCount, ticketCount } from './plurals';
+import { saleCount } from './plurals';
 
 export const sell: Catalogue['sell'] = {
   title: 'Tickets verkaufen',
-  events: 'Veranstaltungen',
   left: (n, capacity) => `${n} von ${capacity} übrig`,
   low: (n) => `Nur noch ${n} übrig`,
   soldOut: 'Ausverkauft',
@@ -18,7 +17,6 @@ export const sell: Catalogue['sell'] = {
   range: (max) => `1 bis ${max}`,
   keypad: 'Ziffern',
   quick: 'Schnelltasten',
-  erase: 'Löschen',
   order: (n, category) => `${n} × ${category}`,
   total: 'Summe',
   sell: 'Verkaufen',
@@ -61,11 +59,9 @@ export const cart: Catalogue['cart'] = {
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
   gone: 'nicht im Verkauf',
-  count: (n) => ticketCount(n),
 };
 
 export const payment: Catalogue['payment'] = {
-  how: 'Zahlungsart',
   kinds: { cash: 'Bar', card: 'Karte', free: 'Gratis', split: 'Bar und Karte' },
   parts: (cash, card) => `${cash} bar, ${card} mit Karte`,
   allByCard: 'Alles',
@@ -83,7 +79,6 @@ export const payment: Catalogue['payment'] = {
   missing: (amount) => `${amount} fehlen`,
   change: (amount) => `Rückgeld ${amount}`,
   both: (given, change) => `${given} gegeben, ${change} zurück`,
-  cancel: 'Abbrechen',
   take: 'Übernehmen',
 };
 
@@ -99,7 +94,6 @@ export const result: Catalogue['result'] = {
   ticket: (numbers) => `Ticket ${numbers}`,
   tickets: (numbers) => `Tickets ${numbers}`,
   sale: (id) => `Verkauf ${id}`,
-  print: 'Drucken',
   refused: 'Nicht verkauft',
   offer: (left) => `Nur noch ${left} übrig. ${left} verkaufen?`,
   offerSeveral: (n) => `Nicht genug übrig. ${n} verkaufen?`,
@@ -109,7 +103,6 @@ export const result: Catalogue['result'] = {
   cancelling: 'Wird abgebrochen',
   cancellingText: 'Der Abbruch ist gespeichert und gilt, sobald die anderen Kioske antworten. Bis dahin kann der Verkauf noch zählen.',
   cancelledText: 'Dieser Verkauf wurde abgebrochen. Es wurde nichts verkauft.',
-  dismiss: 'OK',
   change: 'Bestellung ändern',
   numbers: (numbers) => `Nr. ${numbers}`,
   savedOn: 'gesichert',
@@ -129,13 +122,11 @@ export const holds: Catalogue['holds'] = {
   title: 'Reservierte Tickets',
   make: 'Tickets reservieren',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
-  name: 'Name',
   untilWhen: 'Bis',
   do: 'Reservieren',
   none: 'Keine Reservierungen',
   noneHint: 'Tickets für Kunden reservieren, die später bezahlen.',
   until: (time) => `bis ${time}`,
-  sell: 'Verkaufen',
   sellTo: (name) => `An ${name} verkaufen`,
   release: 'Freigeben',
   releaseOf: (name) => `Reservierung für ${name} freigeben`,

@@ -8,7 +8,6 @@ export const signIn = {
   demo: (pin: string) => `The demo PIN is ${pin}.`,
   choose: 'Choose a name first.',
   pin: (name: string) => `PIN for ${name}`,
-  busy: 'One moment …',
   unlock: 'Unlock',
   enter: 'Sign in',
   failures: {
@@ -23,16 +22,12 @@ export const signIn = {
 export const clerkMenu = {
   open: (name: string) => `${name}: shift, lock and sign out`,
   title: 'At this kiosk',
-  operator: 'No clerks yet',
   noShift: 'No shift open',
   shift: (n: number) => `Shift ${n} open`,
   lock: 'Lock the screen',
   lockHint: 'Your cart is saved. Unlock with your PIN.',
   signOut: 'Sign out',
   signOutHint: 'The shift stays open until its drawer is counted.',
-  toShift: 'Shift and drawer',
-  looks: 'Language and appearance',
-  close: 'Close',
 };
 
 export const approval = {
@@ -41,7 +36,6 @@ export const approval = {
   who: 'Approved by',
   pin: 'PIN',
   nobody: 'Nobody at this site has permission for this.',
-  cancel: 'Cancel',
   allow: 'Approve',
 };
 
@@ -50,7 +44,6 @@ export const leave = {
   title: 'Exit this kiosk?',
   text: 'The kiosk closes, and the others continue to sell. Unsold carts are lost. Somebody with permission to manage kiosks must enter their PIN.',
   noClerks: 'The kiosk closes, and the others continue to sell. This site has no clerks yet, so no PIN is needed.',
-  stay: 'Cancel',
   busy: 'Closing this kiosk …',
   failed: (why: string) => `This kiosk could not be closed: ${why}`,
 };
@@ -60,22 +53,16 @@ export const setUp = {
   text: 'From then on everybody signs in with a PIN, and each sale has a clerk. The manager can add clerks, events and kiosks.',
   strip: 'No clerks yet: everybody has full access.',
   open: 'Create a manager',
-  name: 'Name',
   pin: 'PIN, 4 to 12 digits',
   again: 'Repeat the PIN',
   differ: 'The PINs don’t match.',
-  later: 'Later',
   create: 'Create',
 };
 
 export const clerks = {
-  title: 'Clerks',
   add: 'New clerk',
-  saved: (name: string) => `${name} was saved.`,
   none: 'No clerks yet',
   inactive: 'Can’t sign in',
-  change: 'Edit',
-  changeThis: (name: string) => `Edit ${name}`,
   manager: 'Manager: all permissions',
   nothing: 'No permissions',
   may: 'Permissions',

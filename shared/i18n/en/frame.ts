@@ -1,6 +1,28 @@
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
 import { formatAge } from '../age';
+import { ticketCount } from './plurals';
+
+/** Labels that many screens use. */
+export const common = {
+  cancel: 'Cancel',
+  close: 'Close',
+  ok: 'OK',
+  done: 'Done',
+  later: 'Later',
+  open: 'Open',
+  edit: 'Edit',
+  editThis: (name: string) => `Edit ${name}`,
+  save: 'Save',
+  saved: (name: string) => `${name} was saved.`,
+  print: 'Print',
+  refund: 'Refund',
+  name: 'Name',
+  reason: 'Reason',
+  wait: 'One moment …',
+  kiosk: (id: number) => `Kiosk ${id}`,
+  tickets: ticketCount,
+};
 
 export const nav = {
   sell: 'Sell',
@@ -17,8 +39,6 @@ export const nav = {
   console: 'Console',
   label: 'Screens',
 };
-
-export const header = { kiosk: (id: number) => `Kiosk ${id}` };
 
 export const majority = {
   starting: 'Waiting for majority',
@@ -37,9 +57,7 @@ export const majority = {
 
 export const state = {
   loading: 'Starting …',
-  loadingList: 'One moment …',
   cantStart: "This kiosk can't start; it keeps trying",
-  close: 'Close',
   problem: 'This kiosk has stopped',
   founding: 'The site is not open yet',
   learner: 'This kiosk is not a member yet',
@@ -80,15 +98,12 @@ export const openSales = {
   elsewhere: (n: number) => (n === 1 ? '1 sale from an offline kiosk is not printed' : `${n} sales from offline kiosks are not printed`),
   elsewhereTitle: 'Sold at offline kiosks, not printed',
   look: 'View',
-  close: 'Close',
   none: 'All done: nothing is pending, and all tickets are printed.',
   unprintedTitle: 'Sold, not printed yet',
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
   voidedText: (id: string) => `It was sold as sale ${id} and refunded later. Its tickets are on sale again.`,
   unfinished: 'Printing did not finish. If you print these tickets again, they are marked as copies.',
   cancelSale: 'Cancel sale',
-  print: 'Print',
-  seen: 'OK',
   sale: (id: string, numbers: string, n: number) => `Sale ${id} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printSale: (id: string) => `Print sale ${id}`,
   what: (lines: readonly string[]) => lines.join(' + '),
@@ -100,7 +115,6 @@ export const errorCode = (kiosk: number | null, code: string) => (kiosk === null
 
 export const exports = {
   pdf: 'PDF',
-  open: 'Open',
   csv: 'CSV',
   saved: (file: string) => `Saved as ${file}`,
   savedRows: (file: string, rows: number) => `${rows} rows saved as ${file}`,
@@ -108,8 +122,6 @@ export const exports = {
 
 export const settings = {
   title: 'Language and appearance',
-  open: 'Language and appearance',
-  close: 'Done',
   lock: 'Lock the screen when idle',
   minutes: (n: number) => (n === 0 ? 'Never' : `${n} min`),
   sound: 'Sounds after sales and scans',

@@ -18,12 +18,10 @@ export const assistant = {
   codeTitle: (id: number, name: string) => `Code for kiosk ${id}, ${name}`,
   code: 'Code',
   codeHint: 'Four groups of five letters and digits. You received it separately from the file.',
-  open: 'Open',
   opening: 'Opening …',
   back: 'Back',
   optionsTitle: (id: number, name: string, place: string) => `This is kiosk ${id}, ${name}, at ${place}`,
   printer: 'Ticket printer',
-  folder: 'PDF to a folder',
   testPrint: 'Print a test page',
   printing: 'Sending …',
   tested: 'The test page was sent to the printer.',
@@ -71,7 +69,6 @@ export const kiosks = {
   removeThis: (id: number) => `Remove kiosk ${id}`,
   removeTitle: (id: number) => `Remove kiosk ${id} from the site?`,
   removeText: 'It stops selling and its vote no longer counts. You can switch it off when this is done.',
-  cancel: 'Cancel',
   readmit: 'Readmit',
   readmitThis: (id: number) => `Readmit kiosk ${id}`,
   lead: 'Make leader',
@@ -111,8 +108,6 @@ export const mesh = {
   one: (a: number, b: number) => `Only kiosk ${a} reaches kiosk ${b}`,
   keyBoth: 'Both ways',
   keyOne: 'One way only',
-  keyNone: 'Not connected',
-  keyLeader: 'Leader',
 };
 
 export const membership = { title: 'Membership changes', founding: 'The site was opened', unknown: 'A membership change' };

@@ -29,7 +29,6 @@ export const log = {
   oldest: 'Oldest',
   jump: 'Go to slot',
   go: 'Go',
-  filter: 'Event',
   allEvents: 'All events',
   noSlot: (slot: number, first: number, last: number) => `There is no slot ${slot}: this log has ${first} to ${last}.`,
   empty: 'Nothing is committed yet',
@@ -39,12 +38,9 @@ export const log = {
   leader: (id: number | null) => (id === null ? 'No leader' : `Leader ${id}`),
   applied: (slot: number) => `Up to slot ${slot}`,
   columns: { slot: 'Slot', ballot: 'Ballot', kiosk: 'Kiosk', what: 'What happened' },
-  kiosk: (id: number) => `Kiosk ${id}`,
-  print: (sale: string) => `Print sale ${sale}`,
   details: (slot: number, n: number) => `All ${n} commands in slot ${slot}`,
   detailsShort: (n: number) => `All ${n}`,
   detailsTitle: (slot: number) => `Slot ${slot}`,
-  close: 'Close',
   founding: (members: string, events: string) => `Site opened by kiosks ${members} with ${events}`,
   noOps: (n: number, from: number, to: number) => `${n} no-ops fill slots ${from} to ${to}`,
   noOp: 'No-op: fills a slot',
@@ -155,7 +151,6 @@ export const commands = {
 };
 
 export const commandConsole = {
-  title: 'Console',
   prompt: 'Command',
   run: 'Run',
   running: '…',

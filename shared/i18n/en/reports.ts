@@ -7,10 +7,7 @@ export const shift = {
   z: (n: number) => `Z report ${n}`,
   opened: (name: string, kiosk: number, at: string) => `${name}, kiosk ${kiosk}, opened ${at}.`,
   closedAt: (name: string, at: string) => `Closed by ${name}, ${at}.`,
-  payment: 'Payment',
-  tickets: 'Tickets',
   sold: 'Sold',
-  back: 'Refunded',
   float: 'Opening float',
   cashSold: 'Cash sales',
   cashBack: 'Cash refunds',
@@ -32,8 +29,6 @@ export const shift = {
   list: 'Reports',
   moved: { in: (amount: string) => `${amount} paid in.`, out: (amount: string) => `${amount} paid out.` },
   listEmpty: 'No shifts yet.',
-  reason: 'Reason',
-  cancel: 'Cancel',
   count: {
     title: 'Count and close',
     text: 'Count all the cash in the drawer. The expected amount is shown afterwards, in the Z report.',
@@ -53,7 +48,6 @@ export const shift = {
 };
 
 export const reports = {
-  title: 'Reports',
   revenue: 'Revenue',
   tickets: 'Tickets',
   sales: 'Sales',

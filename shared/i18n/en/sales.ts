@@ -5,7 +5,6 @@ import { ticketCount } from './plurals';
 export const sales = {
   correct: 'Change payment',
   correctText: 'How was it paid? This can be corrected until the shift is closed.',
-  title: 'Sales',
   text: 'Ticket or sale number',
   when: 'Time',
   period: 'Period',
@@ -28,11 +27,8 @@ export const sales = {
   tickets: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printed: (times: number) => (times === 0 ? 'not printed' : times === 1 ? 'printed' : `printed ${times} times`),
   states: { good: 'valid', used: 'used', void: 'refunded' },
-  undone: 'Refunded',
   partly: (n: number) => `${n} refunded`,
   approver: (name: string) => `approved by ${name}`,
-  print: 'Print',
-  void: 'Refund',
 };
 
 export const refunds = {
@@ -41,18 +37,13 @@ export const refunds = {
     `Cancelled events: ${sales === 1 ? '1 sale' : `${sales} sales`} with ${ticketCount(n)} left to refund, ${amount}.`,
   cash: (amount: string) => `${amount} of it in cash.`,
   none: 'Nothing is left to refund.',
-  list: 'Refund',
-  refund: 'Refund',
-  refundSale: (sale: string) => `Refund sale ${sale}`,
   reason: 'Event cancelled',
-  close: 'Close',
 };
 
 export const voiding = {
   title: (sale: string) => `Refund sale ${sale}?`,
   refund: (amount: string, kind: string) => `Refund ${amount} (${kind}).`,
   text: 'The tickets become invalid and go back on sale.',
-  reason: 'Reason',
   reasons: {
     changed: 'Customer changed their mind',
     wrong: 'Wrong tickets',
@@ -83,9 +74,7 @@ export const gate = {
   today: 'Today’s events',
   none: 'No event today. Choose one.',
   last: 'Last scan',
-  asking: 'Checking …',
   delayed: 'Delayed scans',
-  askingText: 'Waiting for the other kiosks to confirm.',
   ready: 'Ready to scan',
   readyText: 'Scan the code on the ticket.',
   earlier: 'Recent scans',

@@ -1,11 +1,10 @@
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
-import { saleCount, ticketCount } from './plurals';
+import { saleCount } from './plurals';
 
 export const sell = {
   title: 'Sell tickets',
-  events: 'Events',
   left: (n: string, capacity: string) => `${n} of ${capacity} left`,
   low: (n: string) => `Only ${n} left`,
   soldOut: 'Sold out',
@@ -17,7 +16,6 @@ export const sell = {
   range: (max: number) => `1 to ${max}`,
   keypad: 'Keypad',
   quick: 'Quick buttons',
-  erase: 'Delete',
   order: (n: number, category: string) => `${n} × ${category}`,
   total: 'Total',
   sell: 'Sell',
@@ -61,11 +59,9 @@ export const cart = {
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
   gone: 'not for sale',
-  count: (n: number) => ticketCount(n),
 };
 
 export const payment = {
-  how: 'Payment',
   kinds: { cash: 'Cash', card: 'Card', free: 'Free', split: 'Cash and card' },
   parts: (cash: string, card: string) => `${cash} in cash, ${card} by card`,
   allByCard: 'Full amount',
@@ -83,7 +79,6 @@ export const payment = {
   missing: (amount: string) => `${amount} short`,
   change: (amount: string) => `Change ${amount}`,
   both: (given: string, change: string) => `${given} received, ${change} change`,
-  cancel: 'Cancel',
   take: 'Apply',
 };
 
@@ -99,7 +94,6 @@ export const result = {
   ticket: (numbers: string) => `Ticket ${numbers}`,
   tickets: (numbers: string) => `Tickets ${numbers}`,
   sale: (id: string) => `Sale ${id}`,
-  print: 'Print',
   refused: 'Not sold',
   offer: (left: number) => `Only ${left} left. Sell ${left}?`,
   offerSeveral: (n: number) => `Not enough left. Sell ${n}?`,
@@ -109,7 +103,6 @@ export const result = {
   cancelling: 'Cancelling',
   cancellingText: 'The cancellation is saved. It takes effect once the other kiosks have answered. Until then the sale may still count.',
   cancelledText: 'This sale was cancelled. Nothing was sold.',
-  dismiss: 'OK',
   change: 'Edit order',
   numbers: (numbers: string) => `No. ${numbers}`,
   savedOn: 'saved on',
@@ -129,13 +122,11 @@ export const holds = {
   title: 'Held tickets',
   make: 'Hold tickets',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
-  name: 'Name',
   untilWhen: 'Until',
   do: 'Hold',
   none: 'No tickets on hold',
   noneHint: 'Hold tickets for a customer to pay later.',
   until: (time: string) => `until ${time}`,
-  sell: 'Sell',
   sellTo: (name: string) => `Sell to ${name}`,
   release: 'Release',
   releaseOf: (name: string) => `Release the hold for ${name}`,

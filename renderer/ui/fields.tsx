@@ -1,0 +1,87 @@
+import { type ComponentProps, useId } from 'react';
+
+export interface Option<V extends string = string> {
+  readonly value: V;
+  readonly label: string;
+}
+
+interface TextFieldProps extends ComponentProps<'input'> {
+  readonly label: string;
+  readonly onValue: (value: string) => void;
+}
+
+/** A text input with its label. `className` is for the whole field; all other props go to the input. */
+export function TextField({ label, className = '', onValue, ...props }: TextFieldProps) {
+  return (
+    <label className={`field ${className}`}>
+      <span>{label}</span>
+      <input autoComplete="off" {...props} onChange={({ target }) => onValue(target.value)} />
+    </label>
+  );
+}
+
+interface CheckboxProps {
+  readonly label: string;
+  readonly className?: string;
+  readonly checked: boolean;
+  readonly onChecked: (checked: boolean) => void;
+}
+
+export function Checkbox({ label, className = 'check', checked, onChecked }: CheckboxProps) {
+  return (
+    <label className={className}>
+      <input type="checkbox" checked={checked} onChange={({ target }) => onChecked(target.checked)} />
+      <span>{label}</span>
+    </label>
+  );
+}
+
+export interface ChoiceProps<V extends string> {
+  readonly label: string;
+  readonly value: V;
+  readonly options: readonly Option<V>[];
+  readonly onChange: (value: V) => void;
+}
+
+/** A drop-down list with its label. */
+export function SelectField<V extends string>({
+  label,
+  className = '',
+  value,
+  options,
+  onChange,
+}: ChoiceProps<V> & { className?: string }) {
+  return (
+    <label className={`field ${className}`}>
+      <span>{label}</span>
+      <select value={value} onChange={({ target }) => onChange(target.value as V)}>
+        {options.map((option) => (
+          <option key={option.value} value={option.value}>
+            {option.label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** A row of radio buttons. */
+export function Segmented<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
+  const name = useId();
+  return (
+    <fieldset className="segmented">
+      <legend className="label">{label}</legend>
+      {options.map((option) => (
+        <label key={option.value} className="segment">
+          <input type="radio" name={name} checked={option.value === value} onChange={() => onChange(option.value)} />
+          <span>{option.label}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Returns the options for these values, with their labels from a table of texts. */
+export function toOptions<V extends string>(values: readonly V[], labels: Readonly<Record<NoInfer<V>, string>>): readonly Option<V>[] {
+  return values.map((value) => ({ value, label: labels[value] }));
+}
