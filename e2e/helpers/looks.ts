@@ -90,7 +90,7 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
     const isField = element instanceof HTMLInputElement || element instanceof HTMLSelectElement;
     if (Math.round(box.height) < target || (!isField && Math.round(box.width) < target))
       wrong.push(`${name(element)} is ${Math.round(box.width)} x ${Math.round(box.height)}`);
-    for (const inner of element.querySelectorAll(':not(.unseen)')) {
+    for (const inner of element.querySelectorAll(':not(.visually-hidden)')) {
       const { left, right, width } = inner.getBoundingClientRect();
       if (width > 0 && (left < box.left - 0.5 || right > box.right + 0.5)) wrong.push(`"${inner.textContent}" is wider than its button`);
     }
@@ -112,7 +112,7 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
     // Tickets lie in a row, and some texts are only for screen readers.
-    if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .unseen, input, select') !== null) continue;
+    if (part.scrollWidth <= part.clientWidth + 1 || part.closest('.previews, .visually-hidden, input, select') !== null) continue;
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button'))) wrong.push(`"${part.textContent}" is cut off`);
   }
   return wrong;
@@ -122,7 +122,7 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
 function touchingTexts(): string[] {
   const SPACE_PX = 3;
   const lines = (element: Element): DOMRect[] => {
-    if (!element.checkVisibility() || element.matches('.unseen, svg') || getComputedStyle(element).overflowX !== 'visible') return [];
+    if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible') return [];
     return [...element.childNodes].flatMap((node) => {
       if (node instanceof Element) return lines(node);
       const range = document.createRange();

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useEffect } from '../ui/effects';
 import { cached } from './queries';
 
-/** The time that the site agrees on, in ms since 1970. This machine's clock may be off. */
+/** Returns the time that the kiosks agree on, in ms since 1970. It may differ from this machine's clock. */
 export function siteTime(): number {
   return Date.now() - (cached('view')?.clockOffMs ?? 0);
 }

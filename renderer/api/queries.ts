@@ -6,7 +6,7 @@ import { type Argument, type Arguments, call, type Result, type RouteName } from
 
 /** The shortest time between two fetches of a query. A busy site changes far more often. */
 const REFETCH_MS = 250;
-/** After a slow fetch, a query pauses this many times as long, up to the maximum. So an open screen leaves the main process to the sales. */
+/** After a slow fetch, a query pauses this many times as long, up to the maximum, so that an open screen does not slow down sales. */
 const PAUSE_FACTOR = 10;
 const PAUSE_MAX_MS = 3_000;
 

@@ -5,7 +5,7 @@ import { setLanguage } from '../messages';
 import { notify } from './call';
 import { cached, queryClient, useRoute } from './queries';
 
-/** Language, theme and lock of this window, and a function that saves one of them. */
+/** Returns the settings of this window, and a function that changes and saves some of them. */
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
   return [useRoute('settings').data ?? DEFAULT_SETTINGS, change];
 }

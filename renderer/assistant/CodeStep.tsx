@@ -30,7 +30,7 @@ export function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
           autoCapitalize="characters"
           spellCheck={false}
           maxLength={60}
-          // biome-ignore lint/a11y/noAutofocus: the step is this field
+          // biome-ignore lint/a11y/noAutofocus: this is the only field of the step
           autoFocus
           value={code}
           aria-describedby="assistant-code-hint"

@@ -48,7 +48,7 @@ export function FileStep({ state, onFile }: FileStepProps) {
           </ul>
         </>
       )}
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: dragging is the way of the mouse; the button below is that of the keyboard */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the button inside */}
       <div
         className="assistant-drop"
         data-over={over}

@@ -19,7 +19,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   useEffect(() => {
     input.current?.focus();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: every new output is scrolled to, and what words for a line take the room of
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the output grows or the suggestions take room from it
   useEffect(() => {
     output.current?.scrollTo({ top: output.current.scrollHeight });
   }, [entries, choices]);
@@ -93,7 +93,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   );
 }
 
-/** Words of this site to complete a line with. */
+/** Returns the words that a line can be completed with, including this site's events, kiosks and clerks. */
 function buildVocabulary({ events, kiosks, session }: KioskView): Vocabulary {
   const ids = events.map(({ id }) => id);
   const tickets = events.flatMap(({ id, categories }) => [id, ...categories.map((category) => `${id}/${category.id}`)]);

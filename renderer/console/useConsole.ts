@@ -7,7 +7,7 @@ import { toDisplayError } from '../ui/errors';
 /** Most outputs on the screen. */
 const OUTPUTS_MAX = 200;
 
-/** A command and its answer; null while it is running. */
+/** A command line and its output. The text is null while the command is running. */
 export interface ConsoleEntry {
   readonly key: number;
   readonly line: string;
@@ -20,7 +20,7 @@ export interface ConsoleLog {
   run(line: string): void;
 }
 
-/** The console's commands and answers. They are kept while other screens are open, and several may run at once. */
+/** Holds the console's commands and their output. They are kept while other screens are open, and several may run at once. */
 export function useConsole(visible: boolean): ConsoleLog {
   const isVisible = useRef(visible);
   useEffect(() => {

@@ -10,7 +10,10 @@ interface AgreementDotsProps {
   readonly agreed?: readonly KioskId[];
 }
 
-/** A dot per member. It lights up when that kiosk reports that it has the entry of this slot, and fades when the kiosk is offline. */
+/**
+ * Shows a dot for each member. It lights up when that kiosk reports that it has the entry of this slot, and fades when the kiosk is
+ * offline.
+ */
 export function AgreementDots({ kiosks, slot, agreed = [] }: AgreementDotsProps) {
   const dots = kiosks
     .filter(isMember)

@@ -12,11 +12,11 @@ import { SelectField } from '../ui/fields';
 
 interface ApprovalDialogProps {
   readonly request: PageRequest;
-  /** The permission of whoever may approve it. */
+  /** The permission that the approver must have. */
   readonly needs: Permission;
-  /** Default: the text for a clerk without permission. */
+  /** The dialog's texts. By default they tell a clerk to ask a manager. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
-  /** The answer, or null if nobody approved it. */
+  /** Receives the response, or null if nobody approved the request. */
   readonly onEnd: (response: Response | null) => void;
 }
 

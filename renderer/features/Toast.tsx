@@ -11,12 +11,12 @@ interface Outcome {
 
 let show: ((outcome: Outcome) => void) | null = null;
 
-/** Says how an action went, until the next touch. @param file a saved file that can be opened */
+/** Shows the outcome of an action until the next tap. `file` is a saved file, for which an Open button is added. */
 export function toast(content: string | DisplayError, file?: string): void {
   show?.({ content, file });
 }
 
-/** The place for `toast`. It lies on top of the screen, so nothing moves, and touches go through it. */
+/** Renders the text of `toast`. It floats above the screen, so nothing moves, and taps pass through it. */
 export function Toast() {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const popover = useRef<HTMLDivElement>(null);

@@ -17,7 +17,7 @@ import { useAction } from './useAction';
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
 interface VoidDialogProps {
-  /** The caller keeps it up to date. */
+  /** The sale to refund. The caller keeps it up to date. */
   readonly sale: SaleView;
   readonly view: KioskView;
   /** A reason to start with, if it is known. */
@@ -32,7 +32,7 @@ function refundMethodText(cash: number, card: number, currency: string): string 
   return messages.payment.kinds[card > 0 ? 'card' : 'cash'];
 }
 
-/** What the clerk still has to do. */
+/** Returns the text that confirms a refund and says how much to pay back in cash and by card. */
 export function refundedText(cash: number, card: number, currency: string): string {
   return [
     messages.voiding.done,
@@ -41,7 +41,7 @@ export function refundedText(cash: number, card: number, currency: string): stri
   ].join(' ');
 }
 
-/** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk may not do it alone. */
+/** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
 export function VoidDialog({ sale, view, reason: given = '', event: only, onClose }: VoidDialogProps) {
   const [reason, setReason] = useState(given);
   const tickets = ticketsLeft(sale);
@@ -66,7 +66,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
       op: 'void',
       sale: sale.sale,
       reason: reason.trim(),
-      // Named one by one: if somebody has refunded one meanwhile, the clerk hears of it.
+      // List each ticket, so that the request is refused if somebody else has refunded one of them meanwhile.
       tickets: chosen.map(({ event: id, number }) => ({ event: id, number })),
       ...(used > 0 ? { manager: true } : {}),
       expects: { cash, card },
@@ -97,7 +97,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
             );
           })}
         </fieldset>
-        <TextField label={messages.voiding.words} maxLength={MAX_REASON_LETTERS} value={reason} onValue={setReason} />
+        <TextField label={messages.voiding.otherReason} maxLength={MAX_REASON_LETTERS} value={reason} onValue={setReason} />
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </DialogForm>
       <DialogActions

@@ -8,7 +8,7 @@ import { messages } from '../messages';
 import { formatFullDate, formatMoney } from '../ui/format';
 import { orderText } from './orderText';
 
-/** How this site writes money, dates and names. */
+/** The site's data that is needed to format money, dates and names. */
 export interface SiteTerms {
   readonly currency: string;
   readonly timeZone: string;
@@ -16,7 +16,7 @@ export interface SiteTerms {
   readonly events: readonly EventState[];
 }
 
-/** What the log says of a command: what was asked for, and what came of it unless it was refused. */
+/** How the log describes a command: the request, and its result unless it was refused. */
 interface CommandText {
   readonly asked: (command: CommandView, terms: SiteTerms) => string;
   readonly done: (logged: LoggedCommand, terms: SiteTerms) => string;

@@ -6,7 +6,7 @@ export function isMember({ standing }: KioskOnScreen): boolean {
   return standing === 'member' || standing === 'joining' || standing === 'lost';
 }
 
-/** Whether it answers. A kiosk that hangs, or whose cable is pulled, stays linked for a while. */
+/** Whether a kiosk responds. Being linked is not enough: a kiosk that hangs, or whose cable is pulled, stays linked for a while. */
 export function isOnline({ chosen }: KioskOnScreen): boolean {
   return chosen !== null;
 }

@@ -17,7 +17,10 @@ export function isAlarm({ kind }: Note): boolean {
   return RANK[kind] <= RANK.request_cancelled;
 }
 
-/** The notes for a clerk, the most important first. `replaced` asks for nothing, so it gives way to any other. */
+/**
+ * Returns the notes to show to a clerk, the most important first. `replaced` needs no action, so it is shown only if there is no other
+ * kind.
+ */
 export function notesToShow(notes: readonly Note[]): readonly Note[] {
   const others = notes.filter(({ kind }) => kind !== 'replaced');
   return others.length === 0 ? notes : others.sort((a, b) => RANK[a.kind] - RANK[b.kind]);

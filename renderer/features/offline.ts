@@ -10,7 +10,10 @@ export function isOffline({ reserve, connection }: Omit<View, 'events'>): boolea
   return reserve?.alone === true && connection !== 'starting';
 }
 
-/** The events as this kiosk can sell them. Alone, its reserve is the pool, and no log tells it that sales have ended. */
+/**
+ * Returns the events with the stock that this kiosk can sell. Offline, the stock is its reserve, and its own clock decides whether sales
+ * have ended.
+ */
 export function localEvents(view: View, now = siteTime()): readonly EventState[] {
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
@@ -32,7 +35,7 @@ export function mightBeOffline(view: KioskView, kiosk: number): boolean {
   return holds && !view.kiosks.some(({ id, chosen }) => id === kiosk && chosen !== null);
 }
 
-/** Tickets that count as left, but that this connected kiosk may not get back from their reserves. */
+/** Counts the unsold tickets of an event that are in the reserves of lost or unreachable kiosks, and lists those kiosks. */
 export function unreachableTickets(view: KioskView, event: string): { readonly n: number; readonly kiosks: readonly number[] } {
   const holders = (view.connection === 'selling' && !isOffline(view) ? view.reserves : [])
     .filter(({ state, kiosk }) => state === 'lost' || (state === 'open' && mightBeOffline(view, kiosk)))

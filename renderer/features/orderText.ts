@@ -35,7 +35,9 @@ export function soldText(
   return messages.openSales.what(items.map(({ eventName, categoryName, tickets }) => lineText(tickets.length, eventName, categoryName)));
 }
 
-/** A sale with its ticket numbers. Several events have the same numbers, so then only how many. */
+/**
+ * Describes a sale with its ticket numbers. Numbers are only unique within an event, so a sale for several events shows a count instead.
+ */
 export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
   return severalEvents(items)
     ? messages.print.sale(sale, tickets.length)

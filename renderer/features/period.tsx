@@ -12,12 +12,12 @@ export interface Period {
   readonly date: string;
 }
 
-/** The selection after a change of the period. `day` begins with today. */
+/** Returns a period of this kind. For `day`, the date is today at first. */
 export function createPeriod(span: PeriodKind, now: number, timeZone: string): Period {
   return { span, date: span === 'day' ? dateInput(now, timeZone) : '' };
 }
 
-/** Start and end of the period; none for all time. An incomplete date matches nothing. */
+/** Returns the start and end of a period in ms since 1970, or neither for all time. An incomplete date gives an empty range. */
 export function resolvePeriod({ span, date }: Period, now: number, timeZone: string): Partial<Day> {
   if (span === 'all') return {};
   if (span === 'day') return dayOn(date, timeZone) ?? { from: 0, to: 0 };

@@ -1,6 +1,6 @@
 import { asksClerk, isOnItsWay, type PrintJobView, type PrintReason } from '../../shared/api/printing';
 
-/** look: the printer does not report results, so the clerk has to look at the pages. */
+/** The stage `look` means that the printer does not report results, so the clerk has to check the pages. */
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
@@ -15,10 +15,10 @@ export function printStage(jobs: readonly PrintJobView[], ordered: number): Prin
   return asking.length > 0 ? 'look' : 'printed';
 }
 
-/** Why a job that was sent to a printer needs an answer. */
+/** The reasons for which it is unknown whether a job that reached the printer came out. */
 const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborted', 'vanished', 'not_told'];
 
-/** Only the clerk can see whether it was printed. */
+/** Whether a job may have been printed, which only the clerk can confirm. */
 export function mayHavePrinted(job: PrintJobView): boolean {
   return asksClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }

@@ -1,6 +1,6 @@
 import { currentSettings } from '../api/useSettings';
 
-/** Frequencies in Hz, one after another. Good news rises, a refusal falls, and a wrong ticket sounds an alarm. */
+/** The frequencies of each sound in Hz, in order: rising for success, falling for a refusal, and alternating for an invalid ticket. */
 const NOTES = { good: [660, 880], refused: [330, 220], wrongTicket: [620, 440, 620, 440] } as const;
 const NOTE_S = 0.12;
 const VOLUME = 0.15;
@@ -9,7 +9,7 @@ let audio: AudioContext | null = null;
 /** The notes that have not ended yet. */
 let playing = 0;
 
-/** Tells without a look at the screen how it went. */
+/** Plays a sound, if sounds are on, so that the clerk knows the outcome without looking at the screen. */
 export function play(sound: keyof typeof NOTES): void {
   if (!currentSettings().sound) return;
   audio ??= new AudioContext();
@@ -23,7 +23,7 @@ export function play(sound: keyof typeof NOTES): void {
     note.start(from);
     note.stop(from + 2 * NOTE_S);
     playing += 1;
-    // A running context keeps two processes busy with silence.
+    // Suspend the context when it is idle, because even silence keeps two processes busy.
     note.onended = () => {
       playing -= 1;
       if (playing === 0) void audio?.suspend();

@@ -19,7 +19,7 @@ export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'op
   return stock === 'plenty' || stock === 'low';
 }
 
-/** The events as the customer of a hold sees them: the held tickets are left, too. */
+/** Returns the events with the tickets of this hold counted as available. */
 export function withHeld(events: readonly EventState[], hold: string | undefined): readonly EventState[] {
   return events.map((event) => {
     const held = event.holds?.find(({ id }) => id === hold);

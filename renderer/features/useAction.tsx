@@ -11,7 +11,7 @@ import { useEffect } from '../ui/effects';
 import { type DisplayError, refusalError } from '../ui/errors';
 import { ApprovalDialog } from './ApprovalDialog';
 
-/** A request whose outcome a component is going to show. */
+/** A request whose outcome a component is waiting to show. */
 interface Watch {
   readonly id: string;
   /** The hook that waits for it; null once the outcome is shown. */
@@ -37,7 +37,7 @@ function isListed(id: string): boolean {
   return cached('actions')?.actions.some(({ command }) => command.requestId === id) === true;
 }
 
-/** What a clerk reads while an outcome is unknown. A kiosk that was removed or has stopped can't find out. */
+/** Returns the text to show while an outcome is unknown. A kiosk that was removed or has stopped can't find out the outcome. */
 export function checkingText(): string {
   const role = cached('view')?.role;
   return role === 'removed' || role === 'faulty' ? messages.actions.askElsewhere : messages.actions.checkingText;
@@ -62,7 +62,7 @@ export async function acknowledge(id: string, seen?: Promise<unknown>): Promise<
   updateWatches((watch) => watch.id === id);
 }
 
-/** Resolves at the next touch or key. A clerk may have walked away from a delayed action, so only then is its outcome seen. */
+/** Resolves at the next tap or key press. The clerk may have walked away from a delayed action, so its outcome counts as seen only then. */
 async function nextInput(): Promise<void> {
   const listening = new AbortController();
   await new Promise<void>((resolve) => {
@@ -90,7 +90,7 @@ export interface Action {
   /** Why the last request was refused. */
   readonly error: DisplayError | null;
   setError(error: DisplayError | null): void;
-  /** The dialog that asks for a PIN or says "Checking". Render it outside any form. */
+  /** The dialog that asks for a PIN or shows "Checking". Render it outside any form. */
   readonly dialog: ReactNode;
   /** Only the dialog for the PIN, for a screen that shows `delayed` itself. */
   readonly approval: ReactNode;

@@ -131,7 +131,10 @@ interface CounterProps {
   readonly onSetUp: () => void;
 }
 
-/** What a signed-in clerk sees. Sales and changes in progress are kept here while another screen is open. */
+/**
+ * The window for a signed-in clerk. It holds the state of the current sale and of membership changes, so that it survives a change of
+ * screen.
+ */
 function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterProps) {
   const screens = screensFor(view.session);
   const screen = screens.includes(wanted) ? wanted : screens[0];
@@ -148,7 +151,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
     if (isRefused) setScreen('sell');
   }, [isRefused, setScreen]);
   const soldNow = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
-  /** The last sale whose tickets have reached the print queue, or could not. */
+  /** The last sale for which automatic printing was attempted. */
   const [queued, setQueued] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
   const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
@@ -159,7 +162,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   );
   const change = useChange(screen === 'kiosks');
   const consoleLog = useConsole(screen === 'console');
-  /** Where a sale prints at once; undefined if the clerk is asked first. */
+  /** The printer for automatic printing, or undefined if the print dialog is shown first. */
   const printer = useRef<PrintChoice>(undefined);
   printer.current = printsAtOnce ? queue?.choice : undefined;
   // Wait for the next frame, so that the result is shown before the tickets are drawn.

@@ -12,7 +12,7 @@ interface ClerkMenuProps {
   readonly onClose: () => void;
 }
 
-/** The menu of the signed-in clerk: drawer, lock, sign out, language and looks. */
+/** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
 export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
   const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <button

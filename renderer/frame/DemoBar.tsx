@@ -16,12 +16,14 @@ const STEPS = [
   { screen: 'kiosks', icon: CirclePlus },
 ] as const;
 
-/** The three windows of `npm start` open on a step each: a sale in the first appears in the log of the second. */
+/**
+ * Returns the first screen. Each of the demo's three windows opens on another one, so a sale in the first appears in the log of the second.
+ */
 export function firstScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
-/** What a visitor should try: buy, show, add a kiosk, crash one and bring it back. */
+/** The demo's bar of things to try: buy, show, add a kiosk, crash one and restart it. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [crashing, setCrashing] = useState(false);
   const down = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);

@@ -33,7 +33,7 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
     <header className="header">
       <div className="identity">
         <h1 className="identity-name">
-          <span className="unseen">{messages.common.kiosk(view.kiosk.id)}, </span>
+          <span className="visually-hidden">{messages.common.kiosk(view.kiosk.id)}, </span>
           {view.kiosk.name}
         </h1>
         <p className="identity-place">{view.site.place || view.site.id}</p>

@@ -23,7 +23,7 @@ export function MajorityBar({ view, left }: { view: KioskView; left: number }) {
     <div className={`majority majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
-        <strong className="majority-word">
+        <strong className="majority-title">
           {status === 'offline' ? messages.reserve.cutOff(left) : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>

@@ -6,7 +6,7 @@ import { type NoticeItem, noticeText } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const;
 
-/** The messages in the header, as far as there is room: nothing on the screen moves when one comes or goes. */
+/** Shows as many notices as fit in the header. Its size is fixed, so nothing on the screen moves when a notice appears or disappears. */
 export function NoticeLines({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
   return (
     <section className={`notices notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
@@ -32,7 +32,7 @@ export function NoticeLines({ notices, onOpenMessages }: { notices: readonly Not
   );
 }
 
-/** The same messages in full, with what can be done. */
+/** Shows the notices in full, with their buttons. */
 export function NoticeRows({ notices, onDone }: { notices: readonly NoticeItem[]; onDone: () => void }) {
   return notices.map((notice) => {
     const { id, kind, code, action } = notice;

@@ -45,13 +45,13 @@ interface RailProps {
 export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const tabs = useRef<HTMLElement>(null);
   // On low screens the list scrolls: keep the current screen visible.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another screen is another tab
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the screen changes
   useEffect(() => {
     tabs.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [screen]);
   return (
     <div className="rail">
-      {/* The kiosk's number on a shirt. */}
+      {/* The kiosk's number, styled like a player's shirt number. */}
       <span className="rail-number" aria-hidden="true">
         {kiosk}
       </span>

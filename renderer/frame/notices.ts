@@ -19,7 +19,7 @@ export interface NoticeItem {
   readonly kind: 'problem' | 'waiting' | 'note';
   readonly title: string;
   readonly text?: string | null;
-  /** To tell on the phone. */
+  /** The error code to quote to support. */
   readonly code?: string;
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean };
 }
@@ -29,7 +29,10 @@ export function hasNoClerks({ session, applied }: KioskView): boolean {
   return session.state === 'set_up' && applied > 0;
 }
 
-/** Why this kiosk does not sell or vote, the most important reason first. @param onReadmit null if that is not possible now */
+/**
+ * Returns notices that explain why this kiosk does not sell or vote, the most important first. `onReadmit` is null if readmitting is not
+ * possible now.
+ */
 export function stateNotices(view: KioskView, fresh: Freshness | null, onReadmit: ((kiosk: number) => void) | null): readonly NoticeItem[] {
   const why = view.why === null ? null : messages.notSelling(view.why, view.kiosk.id);
   const starting = view.connection === 'starting';
@@ -87,7 +90,7 @@ function offlineNotice(view: KioskView): NoticeItem {
   };
 }
 
-/** A kiosk that sells alone prints on. The clerk must not miss the customers whose tickets it skips. */
+/** An offline kiosk keeps printing, but skips sales from before the outage. This notice makes sure that the clerk notices them. */
 export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[]): readonly NoticeItem[] {
   const { size } = new Set(jobs.filter(({ reason }) => reason === 'no_majority').map(({ sale }) => sale));
   if (size === 0 || !isOffline(view)) return [];
@@ -117,7 +120,7 @@ export function openNotices({ actions, unprinted, elsewhere }: OpenSales): reado
     [unprinted.length, messages.openSales.unprinted],
     [elsewhere.filter((sale) => sale.away).length, messages.openSales.elsewhere],
   ] as const;
-  const title = counts.flatMap(([n, words]) => (n === 0 ? [] : [words(n)])).join(' · ');
+  const title = counts.flatMap(([n, format]) => (n === 0 ? [] : [format(n)])).join(' · ');
   return title === '' ? [] : [{ id: 'open-sales', kind: checking > 0 ? 'waiting' : 'note', title }];
 }
 
@@ -134,7 +137,9 @@ type Report = NonNullable<OwnReserve['reported']>;
 /** Marks a dismissed report in the session storage, which outlasts a reload. A report that has grown is new. */
 const seenKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
-/** "8 sales reported". A report with notes stays until a clerk dismisses it, even if another one follows. */
+/**
+ * Returns notices such as "8 sales reported", for offline sales that have reached the log. One with notes stays until a clerk dismisses it.
+ */
 export function useReportNotices(last: Report | null): readonly NoticeItem[] {
   const [reports, setReports] = useState<readonly Report[]>([]);
   const dismiss = (report: Report) => {

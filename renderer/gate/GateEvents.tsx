@@ -7,7 +7,7 @@ import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
 import { formatFullDate, formatNumber } from '../ui/format';
 
-/** Often enough for midnight. */
+/** How often the current day is checked. */
 const POLL_MS = 60_000;
 
 /** The events that a gate lets in. */
@@ -19,14 +19,14 @@ export function useGateEvents({ events, site }: KioskView, gate: string | null):
 
 interface GateEventsProps {
   readonly view: KioskView;
-  /** Those that it lets in. */
+  /** The events that the gate admits to. */
   readonly events: readonly EventState[];
   /** An event; null for those of today. */
   readonly gate: string | null;
   readonly onGate: (gate: string | null) => void;
 }
 
-/** Sets the gate to an event or to those of today, and lists whom it lets in. */
+/** Selects whether the gate admits to one event or to all of today's, and lists those events. */
 export function GateEvents({ view, events, gate, onGate }: GateEventsProps) {
   return (
     <div className="gate-events">

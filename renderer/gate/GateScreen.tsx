@@ -73,7 +73,7 @@ export function GateScreen({ view }: { view: KioskView }) {
   };
   useScan((read) => void scan(read));
   const [last, ...earlier] = scans;
-  /** Whoever was let out by mistake is let in again. */
+  /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = async ({ code: read, response: done }: Scan) => {
     const isOut = done.ok && done.op === 'admit' && done.action === 'out';
     const request: AdmitRequest = { op: 'admit', action: isOut ? 'in' : 'undo', code: read, ...gate };

@@ -25,7 +25,7 @@ export function Verdict({ tone, title, text, check, detail }: VerdictProps) {
   return (
     <div className={`verdict verdict-${tone}`} data-testid="verdict" data-tone={tone}>
       <Icon aria-hidden="true" />
-      <div className="verdict-words">
+      <div className="verdict-text">
         <h2>{title}</h2>
         {check !== undefined && <p className="verdict-check">{check}</p>}
         <p>{text}</p>
@@ -35,7 +35,7 @@ export function Verdict({ tone, title, text, check, detail }: VerdictProps) {
   );
 }
 
-/** good: admitted; warn: unknown; bad: refused; wait: undone. */
+/** Returns `good` for admitted, `warn` for an unknown outcome, `bad` for refused, and `wait` for an undone scan. */
 export function verdictTone(response: Response): Tone {
   if (response.ok && response.op === 'admit' && response.action === 'undo') return 'wait';
   if (response.ok) return response.op === 'verify' && response.checked === 'signature' ? 'warn' : 'good';

@@ -60,7 +60,10 @@ export function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => 
 
 const MS_PER_HOUR = 60 * 60 * 1_000;
 
-/** Half an hour before the start, but at least an hour from now, and not after the sales. @param now ms since 1970 @returns ISO 8601 */
+/**
+ * Returns the default end of a hold in ISO 8601: half an hour before the event starts, but at least an hour from `now` (ms since 1970), and
+ * not after sales end.
+ */
 export function defaultHoldEnd(event: EventTimes, now: number): string {
   const usual = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
   const wanted = Math.max(usual, now + MS_PER_HOUR);

@@ -19,7 +19,7 @@ interface HoldsScreenProps {
   readonly onSell: (event: EventState, hold: Hold) => void;
 }
 
-/** Tickets that wait for somebody, the first to end first. A second tap would mean the next row, so it does not count. */
+/** Lists the holds in the order in which they expire. The buttons ignore a double tap, whose second tap would hit the next row. */
 export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const [making, setMaking] = useState(false);
   const { run, error, dialog } = useAction();

@@ -24,15 +24,15 @@ interface NumberFieldProps {
   /** The value as it is shown. */
   readonly text: string;
   readonly className: string;
-  /** @param restored a scanner had typed into the field, and it has its value back */
+  /** `restored` is true if a scanner had typed into the field and the previous value is being put back. */
   readonly onValue: (value: number, restored: boolean) => void;
-  /** Keys that type nothing. */
+  /** Receives all keys except digits and Backspace. */
   readonly onKey: (key: KeyboardEvent<HTMLElement>) => void;
   readonly onFocus?: () => void;
   readonly children: ReactNode;
 }
 
-/** A number, typed as on a till. */
+/** A field for a whole number. As on a cash register, digits are only appended or erased at the end. */
 export function NumberField({ label, value, text, className, onValue, onKey, onFocus, children }: NumberFieldProps) {
   const type = (key: KeyboardEvent<HTMLElement>) => {
     if (/^\d$/.test(key.key)) onValue(typeCents(value, Number(key.key)), false);

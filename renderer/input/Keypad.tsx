@@ -10,7 +10,7 @@ interface KeypadProps {
   readonly corner?: { readonly label: string; readonly icon?: LucideIcon; readonly onPress: () => void };
 }
 
-/** Digits to touch. The keyboard types into the field directly. */
+/** An on-screen numeric keypad. A real keyboard types into the field directly. */
 export function Keypad({ onDigit, onErase, corner }: KeypadProps) {
   return (
     <div className="keys keys-pad">

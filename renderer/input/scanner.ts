@@ -5,9 +5,9 @@ import { CODE_PREFIX } from '../../shared/domain/codes';
 const PAUSE_MS = 300;
 /** Orders are never longer. The shortest barcodes have eight digits. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
-/** Nobody types a ticket's code as fast as this. */
+/** The longest average pause between the keys of a ticket code that still counts as a scan. */
 const PREFIX_PAUSE_MS = 100;
-/** The shortest barcodes of products have six digits. Nobody types so many with so little time between them, on average. */
+/** The shortest product barcodes have six digits. That many keys with a shorter average pause than `BARCODE_PAUSE_MS` count as a scan. */
 const BARCODE_MIN = 6;
 const BARCODE_PAUSE_MS = 35;
 /** A busy machine may hold up the rest of a scan. */

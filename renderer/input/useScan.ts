@@ -17,8 +17,8 @@ export function useScan(onCode: (code: string) => void): void {
 }
 
 /**
- * Takes the keys of a scanner out of the page, so that they type nothing, submit nothing and press no button. Only fields made for it get
- * barcodes that are no tickets.
+ * Intercepts a scanner's key presses, so that they type nothing, submit nothing and press no button. Barcodes that are not tickets only
+ * reach fields that use `useScannerField`.
  */
 export function catchScans(): void {
   let scan = NO_SCAN;
@@ -33,7 +33,7 @@ export function catchScans(): void {
       const isScan = () => isTicket(scan) || (scan.fast && element?.hasAttribute(TAKES_SCANS) !== true);
       const known = isScan();
       scan = trackScan(scan, key);
-      // Whoever types into a field may press a button right after it.
+      // Only keys on a button are tracked: a person who types into a field may press a button right afterwards.
       typing = element instanceof HTMLButtonElement ? trackTyping(typing, key) : NO_TYPING;
       if (scan.text.length === 1 && key.key.length === 1) field = element === null ? null : { element, value: textIn(element) };
       if (!isScan()) {
@@ -42,7 +42,7 @@ export function catchScans(): void {
       }
       key.preventDefault();
       key.stopPropagation();
-      // The first letters are in the field already.
+      // The first characters have already reached the field, so restore its value.
       if (!known && field !== null && field.value !== null) writeField(field.element, field.value);
       if (key.key !== 'Enter') return;
       if (isTicket(scan)) void deliver(scan);
@@ -54,7 +54,7 @@ export function catchScans(): void {
 
 async function deliver({ keys, text }: Scan): Promise<void> {
   if (handler === null || document.querySelector('dialog[open]') !== null) return;
-  // The signature says which reading is right.
+  // The keyboard layout is unknown, so the code's signature decides which of the two readings is right.
   const byText = keys === text ? null : await send({ op: 'verify', code: text });
   handler?.(byText === null || (!byText.ok && byText.reason === 'bad_code') ? keys : text);
 }

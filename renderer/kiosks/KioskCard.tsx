@@ -33,7 +33,7 @@ export function KioskCard(props: KioskCardProps) {
       </strong>
       <div className="kiosk-card-head">
         <h3>
-          <span className="unseen">{messages.common.kiosk(kiosk.id)}, </span>
+          <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
         </h3>
         {kiosk.leader ? (
@@ -135,7 +135,7 @@ function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskOnScreen }) {
   );
 }
 
-/** The folder needs no printer. */
+/** A printer without a label is the PDF folder, which has no state. */
 function printerText({ label, state }: ChosenPrinter): string {
   return label === null ? messages.print.folder : `${label}: ${messages.print.printerStates[state]}`;
 }

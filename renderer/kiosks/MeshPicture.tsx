@@ -14,12 +14,12 @@ export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
   const places = layOutKiosks(shown.length, WIDTH, HEIGHT, MARGIN);
   const links = listLinks(shown);
   const at = (id: number) => places[shown.findIndex((kiosk) => kiosk.id === id)]!;
-  const words = links
+  const descriptions = links
     .filter(({ kind }) => kind !== 'none')
     .map(({ a, b, kind }) => (kind === 'both' ? messages.mesh.both(a, b) : messages.mesh.one(a, b)));
   return (
     <figure className="mesh" data-testid="mesh">
-      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={[messages.mesh.title, ...words].join('. ')}>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={[messages.mesh.title, ...descriptions].join('. ')}>
         <defs>
           <marker id="mesh-arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="8" markerHeight="8" orient="auto">
             <path d="M0 0 10 5 0 10z" className="mesh-arrow" />

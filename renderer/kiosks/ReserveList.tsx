@@ -6,7 +6,7 @@ import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 
-/** Who holds which tickets in reserve, as far as this kiosk knows. */
+/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
 export function ReserveList({ view }: { view: KioskView }) {
   if (view.reserves.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutSoldHere(reserve, view));

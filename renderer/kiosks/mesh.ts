@@ -5,11 +5,11 @@ import type { KioskId } from '../../shared/ballot';
 export interface MeshLink {
   readonly a: KioskId;
   readonly b: KioskId;
-  /** both: each says that it reaches the other. one: only `a` says so, or only `a` is heard. */
+  /** `both` if each reports that it reaches the other, `one` if only `a` reports that. */
   readonly kind: 'both' | 'one' | 'none';
 }
 
-/** All pairs of kiosks and their connections. Pairs of which neither is heard are left out. */
+/** Lists the link between each pair of kiosks. A pair is left out if neither has reported its links. */
 export function listLinks(kiosks: readonly KioskOnScreen[]): readonly MeshLink[] {
   const links: MeshLink[] = [];
   for (const [index, first] of kiosks.entries()) {

@@ -8,7 +8,7 @@ import { useEffect } from '../ui/effects';
 /** As many as fit beside the picture of the mesh. */
 const NEWS_MAX = 5;
 
-/** Something that this kiosk saw happen to a kiosk. */
+/** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
 export interface News {
   readonly kind: 'online' | 'offline' | 'joined' | 'removed' | 'leader';
   readonly kiosk: KioskId;

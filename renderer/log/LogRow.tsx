@@ -9,7 +9,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatTimestamp } from '../ui/format';
 
-/** Request ids that a window, a kiosk or its print queue made up. They say nothing to a reader, so they are only a tooltip. */
+/** Matches request ids that a window, a kiosk or its print queue generated. They mean nothing to a reader, so they are only a tooltip. */
 const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-/;
 
 interface LogRowProps {

@@ -7,11 +7,11 @@ const ASK_AGAIN_MS = 1_000;
 /** Whether a majority has confirmed the data of this kiosk; if not, their age in seconds. */
 export type Freshness = NonNullable<Result<'freshness'>>;
 
-/** Checked regularly while the screen is open; null before the first answer. */
+/** Polls the freshness while `enabled` is true. Returns null before the first response. */
 export function useFreshness(enabled: boolean): Freshness | null {
   const { data = null } = useQuery({
     ...routeQuery('freshness'),
-    // The key changes with `looking`, which drops the old result before polling starts again.
+    // The key changes with `enabled`, which drops the old result before polling starts again.
     queryKey: ['freshness', enabled],
     enabled: enabled,
     staleTime: 'static',

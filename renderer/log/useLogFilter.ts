@@ -45,7 +45,7 @@ export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryV
   if (range.from === scan.high + 1)
     return { ...scan, matches: [...found, ...scan.matches], high: range.to, low: Math.min(scan.low, range.from) };
   if (range.to === scan.low - 1) return { ...scan, matches: [...scan.matches, ...found], low: range.from };
-  // Two drawings may have read the same range. Ignore the second result.
+  // Two renders may have read the same range. Ignore the second result.
   return scan;
 }
 

@@ -121,7 +121,7 @@ function actionState({ response, cancelling }: ActionView) {
   return response.said?.code === 'outcome_forgotten' ? 'unknown' : 'refused';
 }
 
-/** How an action has ended, and what the clerk still has to do. */
+/** Describes the outcome of an action, and what the clerk still has to do. */
 function outcomeText({ response, cancelling }: ActionView, currency: string): ReactNode {
   if (response === null) return cancelling ? messages.openSales.cancellingText : checkingText();
   if (!response.ok)

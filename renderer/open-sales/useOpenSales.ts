@@ -28,7 +28,7 @@ export function useOpenSales(mayPrint: boolean, printing: string | null): OpenSa
   };
 }
 
-/** Whether Messages is open. It opens by itself for each new outcome, unless the clerk has cancelled that action. */
+/** Holds whether the Messages dialog is open. It opens by itself for each new outcome, unless the clerk has cancelled that action. */
 export function useMessagesDialog(actions: readonly ActionView[]): readonly [boolean, (open: boolean) => void] {
   const [opened, setOpened] = useState(false);
   const [shown, setShown] = useState<readonly string[]>([]);

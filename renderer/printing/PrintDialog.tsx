@@ -68,7 +68,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const tickets = previews.data ?? null;
   const error = refusal ?? (previews.error && toDisplayError(previews.error));
   // Enter first prints, then closes. The focus is on that button.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the focus follows what the button does
+  // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes
   useLayoutEffect(() => {
     action.current?.focus();
   }, [tickets === null, stage]);
@@ -97,10 +97,10 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const refunded = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
   const receiptOnItsWay = jobs.some((job) => job.kind === 'receipt' && isOnItsWay(job));
   const unconfirmed = jobs.filter(mayHavePrinted);
-  /** The clerk has to say first what was printed. */
+  /** The clerk must first confirm what was printed. */
   const needsConfirmation = stage === 'trouble' && unconfirmed.length > 0;
   const closes = stage === 'printed' || stage === 'under_way';
-  /** Everything was printed. */
+  /** Confirms that all uncertain jobs were printed. */
   const allPrinted = () => {
     setError(null);
     const responses = unconfirmed.map(({ id }) => call('printAnswer', { id, answer: 'printed' }));

@@ -28,7 +28,7 @@ function detailText({ reason, detail }: PrintJobView): string {
   return reason === 'not_written' ? detail : messages.print.systemMessage(detail);
 }
 
-/** Why a job waits, has failed or is unknown, and what to do; null for nothing. */
+/** Returns why a job is waiting, has failed or has an unknown outcome, with the remedy. Returns null if nothing is wrong. */
 export function findJobError(job: PrintJobView, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
   if (reason !== null) return { code: reason, format: () => messages.print.reasons[reason](detailText(job)) };
@@ -38,7 +38,7 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
   return { code: state, format: () => `${messages.print.printerStates[state]}. ${messages.print.remedies[state]}` };
 }
 
-/** The ticket numbers. Several events have the same numbers, so then only how many. */
+/** Describes the tickets of a job by their numbers, or by their count if they are for several events. */
 function ticketsText({ tickets }: PrintJobView): string {
   if (severalEvents(tickets)) return messages.common.tickets(tickets.length);
   return messages.print.jobTickets(ticketRanges(tickets.map(({ number }) => number)), tickets.length);

@@ -18,7 +18,7 @@ interface PrintingScreenProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** Jobs that need an answer, the printers, jobs in progress, and unprinted tickets of this kiosk and of others. */
+/** Shows the jobs that need attention, the printers, the jobs in progress, and the unprinted tickets of this kiosk and of others. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
   const asks = queue.jobs.filter(asksClerk);
   /** Sales with a failed job are listed with it. */

@@ -82,7 +82,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   );
 }
 
-/** Read for each drawing, because the theme can change. */
+/** Returns the chart's options. The colours are read on each redraw, because the theme can change. */
 function chartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
   const colour = (name: string) => () => resolved(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;

@@ -28,7 +28,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const { currency, timeZone } = view.site;
   return (
     <div className="page reports">
-      <h2 className="unseen">{messages.nav.reports}</h2>
+      <h2 className="visually-hidden">{messages.nav.reports}</h2>
       <div className="page-head not-printed">
         <Segmented
           label={messages.sales.period}

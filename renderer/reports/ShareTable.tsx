@@ -29,7 +29,7 @@ export function ShareTable({ title, currency, rows, left }: ShareTableProps) {
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">{title}</span>
+              <span className="visually-hidden">{title}</span>
             </th>
             <th scope="col">{messages.reports.tickets}</th>
             {left !== undefined && <th scope="col">{left}</th>}

@@ -14,7 +14,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
-import { toOptions } from '../ui/fields';
+import { type Option, toOptions } from '../ui/fields';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
@@ -49,13 +49,22 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
   /** A filter that is set must not be hidden. */
-  const isNarrow = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
+  const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((one) => one !== ALL);
   const search = useSearch(filter);
   const found = search.settled ? search.sales : null;
   const listed = shownSale(chosen, found, filters.text);
   // The selected sale has its own query, so that it stays up to date after it has left the list.
   const shown = useSaleView(listed?.sale ?? null) ?? listed;
   const set = (part: Partial<Filters>) => setFilters((old) => ({ ...old, ...part }));
+  const picker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
+    <Picker
+      label={messages.sales[name]}
+      all={messages.sales.all}
+      options={options}
+      value={filters[name]}
+      onChange={(value) => set({ [name]: value })}
+    />
+  );
   useScan((text) => set({ text }));
   const only = singleMatch(found, filters.text);
   useEffect(() => {
@@ -64,7 +73,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
 
   return (
     <div className="page sales">
-      <h2 className="unseen">{messages.nav.sales}</h2>
+      <h2 className="visually-hidden">{messages.nav.sales}</h2>
       <div className="sales-tools">
         <div className="sales-find">
           <label className="field sales-text">
@@ -98,46 +107,22 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
           options={toOptions(PERIOD_KINDS, messages.sales.periods)}
         />
         {filters.time.span === 'day' && <DayField timeZone={view.site.timeZone} time={filters.time} onTime={(time) => set({ time })} />}
-        <Picker
-          label={messages.sales.event}
-          value={filters.event}
-          onChange={(event) => set({ event })}
-          all={messages.sales.all}
-          options={eventOptions(view.events)}
-        />
-        <Button icon={SlidersHorizontal} aria-expanded={more || isNarrow} onClick={() => setMore(!more)}>
+        {picker('event', eventOptions(view.events))}
+        <Button icon={SlidersHorizontal} aria-expanded={more || hasExtraFilters} onClick={() => setMore(!more)}>
           {messages.sales.filters}
         </Button>
-        {(more || isNarrow) && (
+        {(more || hasExtraFilters) && (
           <>
-            <Picker
-              label={messages.sales.clerk}
-              value={filters.clerk}
-              onChange={(clerk) => set({ clerk })}
-              all={messages.sales.all}
-              options={view.session.clerks.map(({ id, name }) => ({ value: id, label: name }))}
-            />
-            <Picker
-              label={messages.sales.kiosk}
-              value={filters.kiosk}
-              onChange={(kiosk) => set({ kiosk })}
-              all={messages.sales.all}
-              options={view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }))}
-            />
-            <Picker
-              label={messages.sales.payment}
-              value={filters.payment}
-              onChange={(payment) => set({ payment })}
-              all={messages.sales.all}
-              options={toOptions(PAYMENT_KINDS, messages.payment.kinds)}
-            />
-            <Picker
-              label={messages.sales.status}
-              value={filters.status}
-              onChange={(status) => set({ status })}
-              all={messages.sales.all}
-              options={toOptions(STATUSES, messages.sales.statuses)}
-            />
+            {picker(
+              'clerk',
+              view.session.clerks.map(({ id, name }) => ({ value: id, label: name })),
+            )}
+            {picker(
+              'kiosk',
+              view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` })),
+            )}
+            {picker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
+            {picker('status', toOptions(STATUSES, messages.sales.statuses))}
           </>
         )}
       </div>

@@ -26,7 +26,7 @@ interface CartListProps {
 export function CartList({ cart, hold, events, currency, chosen, onChoose, onCart }: CartListProps) {
   const list = useRef<HTMLUListElement>(null);
   // Scroll to the edited line.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new number counts as a touch
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
   useEffect(() => {
     list.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
   }, [cart, chosen.event, chosen.category]);
@@ -35,7 +35,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
       <ul className="cart-lines" ref={list}>
         {cart.map((line) => {
-          const { event: eventId, category: categoryId, n, price: told } = line;
+          const { event: eventId, category: categoryId, n, price: quoted } = line;
           const event = events.find(({ id }) => id === eventId);
           const category = event?.categories.find(({ id }) => id === categoryId)?.name ?? categoryId;
           const name = event?.name ?? eventId;
@@ -49,7 +49,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
                   <span className="cart-event">{name}</span>
                 </span>
                 <span className="cart-price">
-                  {price !== null && price !== told && <del>{formatMoney(told * n, currency)}</del>}{' '}
+                  {price !== null && price !== quoted && <del>{formatMoney(quoted * n, currency)}</del>}{' '}
                   {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>
               </button>

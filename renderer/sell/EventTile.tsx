@@ -55,7 +55,7 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
   const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()));
   return (
     <span className="event-stub">
-      <span className="unseen">{formatFullDate(starts, timeZone)}</span>
+      <span className="visually-hidden">{formatFullDate(starts, timeZone)}</span>
       <span className="event-month" aria-hidden="true">
         {month}
       </span>

@@ -36,7 +36,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   return (
     <div className="payment">
       <fieldset className="payment-kinds" disabled={total === 0}>
-        <legend className="unseen">{messages.sales.payment}</legend>
+        <legend className="visually-hidden">{messages.sales.payment}</legend>
         <button
           type="button"
           className="choice payment-kind"
@@ -58,7 +58,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
       </fieldset>
       {tender.kind === 'cash' && (
         <fieldset className="payment-notes" data-room={room} disabled={total === 0}>
-          <legend className="unseen">{messages.payment.given}</legend>
+          <legend className="visually-hidden">{messages.payment.given}</legend>
           <button type="button" className="choice" aria-pressed={given === null} onClick={() => onTender({ kind: 'cash', given: null })}>
             {messages.payment.exact}
           </button>
@@ -87,7 +87,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
-          <legend className="unseen">{messages.payment.partInCash}</legend>
+          <legend className="visually-hidden">{messages.payment.partInCash}</legend>
           <button type="button" className="choice" aria-pressed={part === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
           </button>

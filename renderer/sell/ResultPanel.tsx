@@ -211,7 +211,7 @@ function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) 
   );
 }
 
-/** Money for the customer. */
+/** An amount of cash to hand to the customer. */
 function Cash({ label, amount }: { label: string; amount: string }) {
   return (
     <p className="result-change" data-testid="change-due" data-long={amount.length > AMOUNT_LETTERS}>

@@ -38,7 +38,7 @@ interface SellScreenProps {
   readonly onPrint: (sale: string) => void;
 }
 
-/** What is to be sold now. */
+/** An order that is about to be submitted. */
 interface Wanted {
   readonly cart: Cart;
   readonly tender: Tender;
@@ -79,7 +79,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
     const needsDialog = await sale.undo(id);
     if (needsDialog) setVoiding(id);
   };
-  /** The customer of a refused sale still pays in the same way. */
+  /** The last order, if it was refused. A retry uses its payment method and hold. */
   const refused = sale.state.kind === 'refused' ? sale.state.pending.order : null;
   const again = refused === null ? EXACT_CASH : toTender(refused.payment);
   /** The cart is shown instead of the last result. */
@@ -87,7 +87,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
 
   const screen = useRef<HTMLDivElement>(null);
   // The arrow keys can select an event that is not visible.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another one is chosen
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the selection changes
   useEffect(() => {
     for (const chosen of screen.current?.querySelectorAll('.event[aria-pressed="true"], .categories [aria-pressed="true"]') ?? [])
       chosen.scrollIntoView({ block: 'nearest' });

@@ -30,12 +30,12 @@ export function countsByEvent(cart: Cart): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** Today's price of one ticket in cents; null if the category is no longer on sale. */
+/** Returns the current price of one ticket in cents, or null if the category is no longer on sale. */
 export function findPrice({ event, category }: Pick<CartLine, 'event' | 'category'>, events: readonly EventState[]): number | null {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.price ?? null;
 }
 
-/** The cart with today's prices. */
+/** Returns the cart with the current prices. */
 export function repriced(cart: Cart, events: readonly EventState[]): Cart {
   return cart.map((line) => ({ ...line, price: findPrice(line, events) ?? line.price }));
 }
@@ -45,7 +45,7 @@ export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean 
   return repriced(cart, events).some(({ price }, index) => price !== cart[index]!.price);
 }
 
-/** What the customer was told, in cents. */
+/** Returns the total in cents, at the prices that the customer was quoted. */
 export function totalPrice(cart: Cart): number {
   return cart.reduce((sum, { n, price }) => sum + n * price, 0);
 }
@@ -61,7 +61,7 @@ export function limitCart(cart: Cart, event: string, left: number): Cart {
   });
 }
 
-/** An event with fewer tickets left than in the cart, as far as this kiosk knows. */
+/** Returns an event that has fewer tickets left than the cart needs, as far as this kiosk knows, or null. */
 export function findShortage(cart: Cart, events: readonly EventState[]): EventState | null {
   for (const [id, n] of countsByEvent(cart)) {
     const event = events.find((other) => other.id === id);

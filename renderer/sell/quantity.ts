@@ -2,7 +2,7 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 
 export const QUICK_QUANTITIES = [1, 2, 3, 4, 5, 6, 8, 10] as const;
 
-/** Digits for the maximum and one more, so that the screen can say what is wrong. */
+/** The most digits that can be typed. Numbers above the maximum fit too, so that the screen can explain the limit. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 
 /** The number of tickets while it is entered; 0 means none yet. */

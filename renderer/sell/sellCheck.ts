@@ -11,7 +11,7 @@ import { type Cart, countTickets, findPrice, findShortage, hasNewPrice, totalPri
 import { isShort, type Tender } from './tender';
 import type { SaleState } from './useSale';
 
-/** Whether this kiosk can sell, in one word. */
+/** A summary of whether this kiosk can sell. */
 export type SellingStatus = Connection | 'offline' | 'removed' | 'faulty';
 
 export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'reserve'>): SellingStatus {
@@ -60,8 +60,8 @@ export interface SellSituation {
 }
 
 /**
- * Why the cart can't be sold; null if it can. Too few tickets left is not a reason: this kiosk's count may be old, and the log decides.
- * Only a kiosk that sells alone knows its count.
+ * Returns why the cart can't be sold, or null if it can. Too few tickets is a reason only offline: otherwise this kiosk's count may be
+ * stale, and the log decides.
  */
 export function findDisabledReason({
   view,
@@ -109,7 +109,7 @@ function hasQuota({ event, category }: Cart[number], events: readonly EventState
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category)?.quota !== undefined;
 }
 
-/** Says which of an event's last tickets are at kiosks that are cut off; null while there are plenty of others. */
+/** Returns a warning if an event's last tickets are in the reserves of unreachable kiosks, or null if plenty of others are left. */
 export function tileWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? unreachableText(view, event) : null;
 }

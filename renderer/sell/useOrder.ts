@@ -70,7 +70,7 @@ export function useOrder(all: readonly EventState[]): OrderEditor {
 
   const holds = all.flatMap((of) => (of.holds ?? []).map((hold) => ({ event: of.id, hold })));
   const held = holds.find(({ hold }) => hold.id === heldBy) ?? null;
-  /** The next customer gets no held tickets: without a line for its event the hold is put back. */
+  /** Sets the cart. If no line is for the hold's event, the hold is deselected, so that the next customer does not get its tickets. */
   const put = (next: Cart, hold: string | undefined) => {
     const of = holds.find((one) => one.hold.id === hold)?.event;
     setCart(next);
@@ -123,12 +123,12 @@ export function useOrder(all: readonly EventState[]): OrderEditor {
   };
 }
 
-/** The cart and the current sale. The main process keeps them while the page reloads or the screen is locked. */
+/** Returns the saved cart and current sale. The main process keeps them while the page reloads or the screen is locked. */
 export function savedTill(): Till {
   return cached('till') ?? EMPTY_TILL;
 }
 
-/** The main process handles calls in order, so a sale is saved before it is sent. */
+/** Saves part of the till. The main process handles calls in order, so a sale that is saved before it is sent also arrives first. */
 export function keepTill(part: Partial<Till>): void {
   const till = queryClient.setQueryData<Till>(['till'], (old) => old && { ...old, ...part });
   if (till !== undefined) notify('keepTill', till);

@@ -32,11 +32,11 @@ export type SaleState =
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
   /** fresh: just sold, so its tickets are to be printed. False after a reload. */
   | { readonly kind: 'sold'; readonly sold: Sold; readonly fresh: boolean; readonly printed: boolean }
-  /** The last sale, after it was given back. */
+  /** The last sale, after it was refunded. */
   | { readonly kind: 'undone'; readonly sold: Sold }
   | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale };
 
-/** What to save for a reload: a sale without an answer. */
+/** Returns the sale that is still waiting for its response, or null. It is saved, so that it can be resumed after a reload. */
 export function toPendingSale(state: SaleState): PendingSale | null {
   return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling' ? state.pending : null;
 }
@@ -85,7 +85,7 @@ export function toSold({ sale, slot, items, payment, unreported }: SaleView): So
   };
 }
 
-/** The state after the log has changed: the last sale may have been reported, printed, refunded in part or given back. */
+/** Returns the state after the log has changed: the last sale may have been reported, printed or refunded, in part or in full. */
 export function afterChange(state: SaleState, sale: SaleView): SaleState {
   if (state.kind !== 'sold' || state.sold.sale !== sale.sale) return state;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
@@ -98,7 +98,7 @@ export function afterChange(state: SaleState, sale: SaleView): SaleState {
   return printed === state.printed && same ? state : { ...state, printed, sold: same ? state.sold : sold };
 }
 
-/** Whether a new sale can begin: not before the last one has an answer. */
+/** Whether a new sale can begin, which is once the previous one has its response. */
 export function canBegin(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
@@ -117,7 +117,7 @@ export interface Sale {
   readonly undoneHere: boolean;
   /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
   undo(sale: string): Promise<boolean>;
-  /** Says "Checking" while an undo is delayed. */
+  /** The dialog that shows "Checking" while an undo is delayed. */
   readonly dialog: ReactNode;
 }
 
@@ -165,13 +165,13 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
     enter({ kind: 'idle' });
   }, [abandoned]);
 
-  const heard = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
+  const sound = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useEffect(() => {
-    if (heard !== null) play(heard);
-  }, [heard]);
+    if (sound !== null) play(sound);
+  }, [sound]);
 
   const [unseen, setUnseen] = useState<SaleState | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only what was typed when the answer came counts
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only the cart at the time of the response counts
   useEffect(() => {
     if (saved?.kind === 'refused' && ordering) setUnseen(saved);
   }, [saved]);
@@ -197,7 +197,7 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
     },
     dismiss: () => canBegin(state) && enter({ kind: 'idle' }),
     async undo(sale) {
-      // The dialog for refunds says that this has to wait.
+      // Offline, the refund dialog explains that this has to wait.
       if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });
       if (!response?.ok || response.op !== 'void') return response?.ok === false && response.reason !== 'already_void';

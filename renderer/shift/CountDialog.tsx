@@ -18,14 +18,17 @@ import { openedText } from './ShiftReport';
 
 interface CountDialogProps {
   readonly shift: ShiftView;
-  /** It is the drawer of another clerk. */
+  /** Whether the drawer belongs to another clerk. */
   readonly isOther: boolean;
   readonly view: KioskView;
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
-/** Counts the drawer by notes and coins, and closes its shift. The expected amount is not shown; a difference asks once more. */
+/**
+ * Counts the drawer by notes and coins, and closes its shift. The expected amount is hidden; if the count differs, the clerk is asked to
+ * count again.
+ */
 export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDialogProps) {
   const { currency } = view.site;
   const pieces = denominations(currency);

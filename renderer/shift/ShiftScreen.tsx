@@ -36,11 +36,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const counted = useShift(counting?.shift ?? null);
   const mayList = allows(session, ['reports']);
   const { data: shifts = null, error } = useQuery({ ...routeQuery('shifts', { before: null, limit: LISTED }), enabled: mayList });
-  const [looked, setLooked] = useState<number | null>(null);
+  const [selected, setSelected] = useState<number | null>(null);
 
   const listed = (number: number) => shifts?.find(({ shift }) => shift === number) ?? null;
   const own = closed === null ? session.shift : zReport;
-  const shown = looked === null ? own : listed(looked);
+  const shown = selected === null ? own : listed(selected);
   return (
     <div className="page shift">
       <PageHead title={messages.shift.title}>
@@ -91,7 +91,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                     type="button"
                     className="row-button"
                     aria-pressed={shift.shift === shown?.shift}
-                    onClick={() => setLooked(shift.shift)}
+                    onClick={() => setSelected(shift.shift)}
                   >
                     <FileText aria-hidden="true" />
                     <span className="row-text">
@@ -119,7 +119,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           view={view}
           onDone={() => {
             setStep(null);
-            setLooked(null);
+            setSelected(null);
             setClosed(null);
           }}
           onClose={() => setStep(null)}
@@ -133,7 +133,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           view={view}
           onDone={() => {
             setCounting(null);
-            setLooked(null);
+            setSelected(null);
             setClosed(counting.shift);
           }}
           onClose={() => setCounting(null)}

@@ -25,7 +25,7 @@ export function denominations(currency: string): readonly number[] {
   return (PIECES[currency] ?? COMMON).split(' ').map((text) => parseMoney(text, currency)!);
 }
 
-/** What was counted: the number of each piece, then another amount in cents. */
+/** Adds up a count in cents. `counts` has the number of each note and coin, followed by any other amount in cents. */
 export function countedCents(pieces: readonly number[], counts: readonly number[]): number {
   return counts.reduce((sum, n, index) => sum + n * (pieces[index] ?? 1), 0);
 }

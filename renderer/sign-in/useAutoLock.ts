@@ -11,17 +11,17 @@ export function useAutoLock(minutes: number, signedIn: boolean): void {
   useEffect(() => {
     if (!signedIn || minutes === 0) return undefined;
     let touched = now();
-    /** @returns whether the time is over */
-    const look = () => {
+    /** Locks the screen if the idle time is up, and returns whether it was. */
+    const lockIfIdle = () => {
       const over = idleMs(touched, now()) >= minutes * MS_PER_MINUTE;
       if (over) notify('lock');
       return over;
     };
     // If the lock is due, the touch only locks the screen.
     const touch = () => {
-      if (!look()) touched = now();
+      if (!lockIfIdle()) touched = now();
     };
-    const timer = setInterval(look, POLL_MS);
+    const timer = setInterval(lockIfIdle, POLL_MS);
     for (const name of TOUCHES) document.addEventListener(name, touch, { capture: true, passive: true });
     return () => {
       clearInterval(timer);
@@ -40,7 +40,7 @@ interface Moment {
   readonly steady: number;
 }
 
-/** How long nothing happened, by the clock that says more: sleep stops the page's clock, and the other one can be set back. */
+/** Returns the idle time by whichever clock has advanced more: sleep stops the page's clock, and the machine's clock can be set back. */
 export function idleMs(since: Moment, now: Moment): number {
   return Math.max(now.wall - since.wall, now.steady - since.steady);
 }

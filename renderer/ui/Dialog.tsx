@@ -9,7 +9,7 @@ const DialogContext = createContext({ formId: '', onClose: () => {} });
 interface DialogProps {
   readonly title: string;
   readonly className?: string;
-  /** Nothing is left to decide, so a touch beside the dialog closes it and presses the button there. */
+  /** Set this when nothing is left to decide: a tap outside the dialog then closes it and also presses the button under the finger. */
   readonly finished?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;

@@ -1,4 +1,4 @@
-// biome-ignore lint/style/noRestrictedImports: here they get their strict type
+// biome-ignore lint/style/noRestrictedImports: this file wraps them in a stricter type
 import { type DependencyList, useEffect as reactEffect, useLayoutEffect as reactLayoutEffect } from 'react';
 
 /**

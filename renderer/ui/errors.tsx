@@ -4,11 +4,11 @@ import { describeError, type LocalizedMessage } from '../../shared/i18n/messages
 import { messages } from '../messages';
 import { capitalize } from './format';
 
-/** An error on a screen. */
+/** An error as a screen shows it. */
 export interface DisplayError {
-  /** A short code, the same in every language, to tell on the phone. Null for an input error, which the clerk can correct. */
+  /** A short code that is the same in every language, to quote to support. Null for an input error, which the clerk can correct. */
   readonly code: string | null;
-  /** The reason and what to do, in the current language. */
+  /** Returns the reason and the remedy in the current language. */
   readonly format: () => string;
 }
 
@@ -16,7 +16,7 @@ export function messageError(said: LocalizedMessage): DisplayError {
   return { code: said.code, format: () => messages.formatMessage(said) };
 }
 
-/** Why a request got no answer. */
+/** Converts anything that a call has thrown. */
 export function toDisplayError(error: unknown): DisplayError {
   return messageError(describeError(error));
 }
@@ -26,7 +26,7 @@ export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'
   return said === undefined ? { code: null, format: () => message } : messageError(said);
 }
 
-/** An input error. */
+/** Creates an error for invalid input, which has no code. */
 export function inputError(format: () => string): DisplayError {
   return { code: null, format };
 }
@@ -34,7 +34,7 @@ export function inputError(format: () => string): DisplayError {
 /** This kiosk's number; null before the machine is set up. */
 export const KioskIdContext = createContext<number | null>(null);
 
-/** An error: the reason and what to do, then the kiosk and the code to tell on the phone. */
+/** Shows an error: the reason and the remedy, then the kiosk and the code to quote to support. */
 export function ErrorText({ error: { code, format } }: { error: DisplayError }) {
   return (
     <span className="fault">

@@ -1,7 +1,7 @@
 import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
 import { messages } from '../messages';
 
-/** Formats money, dates and numbers in the current language. Formatters are kept because they are slow to create. */
+/** The formatters created so far, by locale and options. They are cached because they are slow to create. */
 const made = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
 
 function numbers(options: Intl.NumberFormatOptions): Intl.NumberFormat {
@@ -18,14 +18,14 @@ function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   return format as Intl.DateTimeFormat;
 }
 
-/** Cents in the site's currency. `short` leaves out ".00", for buttons and axes. */
+/** Formats an amount in cents. `short` leaves out ".00", for buttons and chart axes. */
 export function formatMoney(cents: number, currency: string, short = false): string {
   const unit = centsPerUnit(currency);
   const whole = short && cents % unit === 0 ? { minimumFractionDigits: 0, maximumFractionDigits: 0 } : {};
   return numbers({ ...moneyFormat(currency), ...whole }).format(cents / unit);
 }
 
-/** An amount for a narrow button: the currency may be on its own line. */
+/** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
 export function formatNarrowMoney(cents: number, currency: string, short = false): string {
   return formatMoney(cents, currency, short).replaceAll('\u00a0', ' ');
 }
@@ -41,7 +41,9 @@ export function formatNumber(value: number): string {
 
 const MS_PER_HOUR = 3_600_000;
 
-/** The start of an hour with its day. Includes the offset when the clocks went back and the hour appears twice. */
+/**
+ * Formats an hour with its day, and adds the time zone if the hour occurs twice because the clocks went back. `from` is in ms since 1970.
+ */
 export function formatHour(from: number, timeZone: string): string {
   const parts = { timeZone, weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric' } as const;
   const plain = dates(parts);
@@ -50,7 +52,7 @@ export function formatHour(from: number, timeZone: string): string {
   return twice ? dates({ ...parts, timeZoneName: 'short' }).format(from) : text;
 }
 
-/** A day with its year. @param at ms since 1970 */
+/** Formats a date with its year. `at` is in ms since 1970. */
 export function formatDate(at: number, timeZone: string): string {
   return dates({ timeZone, dateStyle: 'long' }).format(new Date(at));
 }
@@ -78,7 +80,7 @@ export function formatEventDate(starts: string, timeZone: string, now: Date): Ev
   };
 }
 
-/** The full date, for screen readers. */
+/** Formats an ISO 8601 time in full, with weekday, date and time of day. */
 export function formatFullDate(starts: string, timeZone: string): string {
   return dates({ timeZone, dateStyle: 'full', timeStyle: 'short' }).format(new Date(starts));
 }
@@ -92,7 +94,7 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The time of an entry, with its day. */
+/** Formats a time to the second, with day and month. `at` is in ms since 1970. */
 export function formatTimestamp(at: number, timeZone: string): string {
   return dates({ timeZone, day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit', second: '2-digit' }).format(new Date(at));
 }

@@ -2,7 +2,7 @@ import type { Note, Numbers, ReserveView } from '../domain/reserves';
 import { type LocalizedMessage, localized } from './messages';
 import { ticketRanges } from './ticketText';
 
-// No schemas here: a starting page loads this file.
+// This file imports no schemas, because the page loads it at start-up.
 
 /** A note as a message for people. */
 export function describeNote(note: Note): LocalizedMessage {

@@ -1,4 +1,4 @@
-// No schemas here: a starting page loads this file.
+// This file imports no schemas, because the page loads it at start-up.
 
 /** Ticket numbers as ranges, for example "1, 3-4". */
 export function ticketRanges(tickets: readonly number[]): string {

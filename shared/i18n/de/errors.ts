@@ -41,7 +41,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 const STEPS = { contacting: 'wird gesucht', catching_up: 'holt auf', voting: 'wird abgestimmt' } as const;
 
-const DOING: Readonly<Record<Parameters<Catalogue['errors']['not_permitted']>[0], string>> = {
+const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_permitted']>[0], string>> = {
   sell: 'zum Verkaufen',
   void: 'zum Erstatten',
   reprint: 'zum Nachdrucken',
@@ -286,7 +286,7 @@ export const errors: Catalogue['errors'] = {
   clerks_unknown: () => 'dieser Kiosk weiß noch nicht, ob Mitarbeiter angelegt sind; erneut versuchen, sobald der Verkauf läuft',
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
-  not_permitted: (permission) => `keine Berechtigung ${DOING[permission]}; von der Leitung per PIN genehmigen lassen`,
+  not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
   may_not_allow: (clerk) => `auch ${clerk} darf das nicht genehmigen; bitte die Leitung fragen`,
   clerk_gone: (clerk) => `den Mitarbeiter ${clerk} gibt es hier nicht mehr; die Leitung fragen`,
   wrong_pin: () => 'falsche PIN; erneut versuchen oder die Leitung um eine neue bitten',

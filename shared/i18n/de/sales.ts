@@ -51,7 +51,7 @@ export const voiding: Catalogue['voiding'] = {
     payment: 'Zahlung fehlgeschlagen',
     duplicate: 'Aus Versehen doppelt verkauft',
   },
-  words: 'Anderer Grund',
+  otherReason: 'Anderer Grund',
   tickets: 'Zu erstattende Tickets',
   all: (n) => `Alle ${n} Tickets`,
   done: 'Erstattung gebucht.',

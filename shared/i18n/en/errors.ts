@@ -14,7 +14,7 @@ export interface LocalizedMessage {
 /** What a kiosk waits for before the site is founded. */
 export type FoundingWait =
   | { readonly kind: 'connecting' }
-  /** It has lost its data, and reaches no kiosk with data. */
+  /** It has lost its data, and can't reach a kiosk that has them. */
   | { readonly kind: 'no_sales' }
   | { readonly kind: 'founding'; readonly awaited: readonly number[] }
   /** The founders have signed different lists. */
@@ -54,7 +54,7 @@ const NOT_DONE: Readonly<Record<NotDone, string>> = {
   changed: 'nothing was changed',
 };
 
-/** What a file could not be used for. */
+/** The file operation that failed. */
 export type FileWork = 'load' | 'write' | 'journal' | 'snapshot' | 'folder' | 'history';
 
 const FILE_WORK: Readonly<Record<FileWork, string>> = {
@@ -90,7 +90,7 @@ const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
 type JoiningStep = 'contacting' | 'catching_up' | 'voting';
 
 /** What a permission allows. */
-const DOING = {
+const PERMITTED_ACTIONS = {
   sell: 'selling',
   void: 'refunding a sale',
   reprint: 'reprinting tickets',
@@ -286,7 +286,8 @@ export const errors = {
   clerks_unknown: () => 'this kiosk does not know yet whether the site has clerks: try again once it is selling',
   signed_out: () => 'nobody is signed in at this kiosk; sign in first',
   locked: () => 'the screen is locked; enter your PIN',
-  not_permitted: (permission: keyof typeof DOING) => `you don't have permission for ${DOING[permission]}; ask a manager for a PIN`,
+  not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
+    `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
   may_not_allow: (clerk: string) => `${clerk} can't approve this either; ask a manager`,
   clerk_gone: (clerk: string) => `clerk ${clerk} no longer exists; ask a manager`,
   wrong_pin: () => 'wrong PIN; try again, or ask a manager for a new one',
@@ -373,7 +374,7 @@ export const errors = {
   not_valid_now: (kiosk: number, today: string) =>
     `the certificate of kiosk ${kiosk} is not valid on ${today}, the date of this machine's clock; correct the clock or renew the certificate`,
 
-  // Founders that can't agree.
+  // Conflicts between the kiosks that bootstrap a site.
   founder_of_other_site: (kiosk: number) => `kiosk ${kiosk} belongs to another site with the same name; give all kiosks the same site file`,
   founder_of_earlier_data: (kiosk: number) =>
     `kiosk ${kiosk} has signed with an earlier data folder of this kiosk: nothing was sold yet, so empty the data folders of all founders and start them again`,

@@ -50,7 +50,7 @@ export const voiding = {
     payment: 'Payment failed',
     duplicate: 'Sold twice by mistake',
   },
-  words: 'Other reason',
+  otherReason: 'Other reason',
   tickets: 'Tickets to refund',
   all: (n: number) => `All ${n} tickets`,
   done: 'Refund recorded.',
