@@ -50,7 +50,9 @@ function sticking(page: Page): Promise<string[]> {
     const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .till-total, .key, .event-card, .result');
     return [...boxes].flatMap((box) => {
       const outer = box.getBoundingClientRect();
-      const parts = [...box.querySelectorAll<HTMLElement>('span, strong, output, .chip')].filter((part) => !part.closest('.visually-hidden'));
+      const parts = [...box.querySelectorAll<HTMLElement>('span, strong, output, .chip')].filter(
+        (part) => !part.closest('.visually-hidden'),
+      );
       return parts
         .filter((part) => {
           const inner = part.getBoundingClientRect();

@@ -122,7 +122,8 @@ function crowded({ target, apart }: { target: number; apart: number }): string[]
 function touchingTexts(): string[] {
   const SPACE_PX = 3;
   const lines = (element: Element): DOMRect[] => {
-    if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible') return [];
+    if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible')
+      return [];
     return [...element.childNodes].flatMap((node) => {
       if (node instanceof Element) return lines(node);
       const range = document.createRange();

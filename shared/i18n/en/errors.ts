@@ -24,7 +24,7 @@ export type FoundingWait =
 export type NotSelling =
   | FoundingWait
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
-  /** It waits for the network, the clock or a port, and continues by itself. */
+  /** It can't link until the network, the clock or a port is fixed. The name of this kind is part of the client's JSON. */
   | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
   | { readonly kind: 'removed'; readonly slot: number }
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
