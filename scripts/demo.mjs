@@ -1,18 +1,18 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { placeAtFreePorts } from './ports.mjs';
 import { hasDisplay } from './setup/libraries.mjs';
-import { ROOT } from './setup/paths.mjs';
-import { killProcess } from './setup/processes.mjs';
-import { giveUp, SetupError, say } from './setup/report.mjs';
+import { parseOptions } from './setup/options.mjs';
+import { fromCaller, ROOT } from './setup/paths.mjs';
+import { isRunning, killProcess } from './setup/processes.mjs';
+import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { setup } from './setup.mjs';
+import { makeDemoSite } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand } from './start/electron.mjs';
 import { hasSandbox } from './start/sandbox.mjs';
-import { seasonFile } from './start/season.mjs';
 
 const HELP = `npm run demo [-- --pictures DIR] [--fast]
 
@@ -31,45 +31,35 @@ const KEEP = 10;
 const READ_MS = 9_000;
 /** Pause between two clicks. */
 const TOUCH_MS = 900;
-/** General timeout. */
-const PATIENCE_MS = 45_000;
-/** Timeout on a slow machine. */
+/** The time limit of each action. */
+const TIMEOUT_MS = 45_000;
+/** The time limit of the whole demo. */
 const DEMO_MAX_MS = 240_000;
-
-function readArguments(args) {
-  const fast = args.includes('--fast');
-  const rest = args.filter((word) => word !== '--fast');
-  if (rest.length === 0) return { fast, pictures: path.join(ROOT, 'test-results', 'demo'), empty: true };
-  if (rest[0] === '--pictures' && rest[1] !== undefined && rest.length === 2)
-    return { fast, pictures: path.resolve(process.env.INIT_CWD ?? process.cwd(), rest[1]), empty: false };
-  throw new SetupError(`npm run demo does not know "${rest.join(' ')}"; see npm run demo -- --help`);
-}
-
-/** A site with a season of games. Its windows start with a signed-in clerk and an open shift. */
-async function makeSite(folder) {
-  const site = path.join(folder, 'site');
-  const season = seasonFile();
-  const program = path.join(ROOT, 'out', 'main', 'cli.js');
-  execFileSync(process.execPath, [program, 'site', 'create', site, '--site', 'demo', '--kiosks', '4', '--members', '3', '--from', season]);
-  const file = path.join(site, 'site.json');
-  await placeAtFreePorts(file);
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), demo: true }));
-  return file;
-}
 
 /** The windows of the demo, and the actions of a clerk. */
 class Stage {
+  /** @type {Map<number, { child: import('node:child_process').ChildProcess, page: import('@playwright/test').Page }>} */
   windows = new Map();
   step = 0;
-  taken = 0;
+  picturesTaken = 0;
 
-  constructor(playwright, folder, site, { fast, pictures }, display) {
-    Object.assign(this, { playwright, folder, site, fast, pictures, display });
+  /**
+   * @param {object} options
+   * @param {import('@playwright/test').Electron} options.playwright
+   * @param {string} options.folder the folder for the kiosks' data
+   * @param {string} options.site the site file
+   * @param {string} options.pictures the folder for the pictures
+   * @param {boolean} options.fast whether to leave out the pauses
+   * @param {import('./start/display.mjs').Display | null} options.display
+   */
+  constructor(options) {
+    this.options = options;
   }
 
+  /** @param {number} id */
   async open(id, column = id) {
     const { command, args } = electronCommand();
-    const app = await this.playwright.launch({
+    const app = await this.options.playwright.launch({
       executablePath: command,
       chromiumSandbox: hasSandbox(command),
       args: [
@@ -78,42 +68,51 @@ class Stage {
         ...args,
         String(id),
         '--site',
-        this.site,
+        this.options.site,
         '--data',
-        path.join(this.folder, `kiosk-${id}`),
+        path.join(this.options.folder, `kiosk-${id}`),
       ],
       // Without this machine's printers, tickets are PDF files. On Linux, Chromium ignores --lang.
-      env: { ...windowEnvironment(this.display), TMPDIR: this.folder, CUPS_SERVER: '/nowhere', LANGUAGE: 'en' },
+      env: { ...windowEnvironment(this.options.display), TMPDIR: this.options.folder, CUPS_SERVER: '/nowhere', LANGUAGE: 'en' },
     });
     const child = app.process();
     const page = await app.firstWindow();
-    page.setDefaultTimeout(PATIENCE_MS);
-    this.windows.set(id, { app, child, page });
+    page.setDefaultTimeout(TIMEOUT_MS);
+    this.windows.set(id, { child, page });
     await page.locator('[data-testid=majority-bar][data-connection=selling]').waitFor();
     return page;
   }
 
+  /** @param {number} id */
+  window(id) {
+    const window = this.windows.get(id);
+    if (window === undefined) throw new Error(`kiosk ${id} is not open`);
+    return window;
+  }
+
+  /** @param {number} id */
   page(id) {
-    return this.windows.get(id).page;
+    return this.window(id).page;
   }
 
+  /** @param {number} ms */
   async pause(ms) {
-    if (!this.fast) await new Promise((resolve) => setTimeout(resolve, ms));
+    if (!this.options.fast) await new Promise((resolve) => setTimeout(resolve, ms));
   }
 
-  /** Prints what is happening, waits, and takes pictures of these windows. */
-  async show(words, ...ids) {
+  /** Prints what is happening, waits, and takes pictures of these windows. @param {string} caption @param {number[]} ids */
+  async show(caption, ...ids) {
     this.step += 1;
-    say(`\n${this.step}. ${words}`);
+    log(`\n${this.step}. ${caption}`);
     for (const id of ids) {
-      this.taken += 1;
-      const name = `${String(this.taken).padStart(2, '0')}-step-${this.step}-kiosk-${id}.png`;
-      await this.page(id).screenshot({ path: path.join(this.pictures, name) });
+      this.picturesTaken += 1;
+      const name = `${String(this.picturesTaken).padStart(2, '0')}-step-${this.step}-kiosk-${id}.png`;
+      await this.page(id).screenshot({ path: path.join(this.options.pictures, name) });
     }
     await this.pause(READ_MS);
   }
 
-  /** Sells tickets of the selected event. @returns the ticket numbers on the screen */
+  /** Sells tickets of the selected event. Returns the ticket numbers on the screen. @param {number} id @param {number} n */
   async sell(id, n) {
     const page = this.page(id);
     await page.getByRole('button', { name: String(n), exact: true }).click();
@@ -123,7 +122,7 @@ class Stage {
     return page.locator('.result-tickets').textContent();
   }
 
-  /** Prints to a PDF in the kiosk's folder with Enter, and closes the dialog. */
+  /** Prints to a PDF in the kiosk's folder with Enter, and closes the dialog. @param {number} id */
   async print(id) {
     const page = this.page(id);
     const dialog = page.getByRole('dialog', { name: 'Print tickets' });
@@ -136,12 +135,13 @@ class Stage {
     await dialog.waitFor({ state: 'hidden' });
   }
 
+  /** @param {number} id @param {string} screen */
   async go(id, screen) {
     await this.page(id).getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
   }
 
-  /** Gives each kiosk a reserve of the selected event. Ends on the screen that lists them. */
-  async keep(id) {
+  /** Gives each kiosk a reserve of the selected event. Ends on the screen that lists them. @param {number} id */
+  async setUpReserves(id) {
     const page = this.page(id);
     const event = await page.locator('.event[aria-pressed=true] .event-name').textContent();
     await this.go(id, 'Events');
@@ -153,17 +153,18 @@ class Stage {
     for (const kiosk of KIOSKS) await page.getByText(`Kiosk ${kiosk} holds ${KEEP} tickets`).scrollIntoViewIfNeeded();
   }
 
+  /** @param {number} seenFrom */
   async leader(seenFrom) {
     const bar = this.page(seenFrom)
       .getByTestId('majority-bar')
       .filter({ hasText: /kiosk \d+ leads/ });
     await bar.waitFor();
-    return Number(/kiosk (\d+) leads/.exec(await bar.textContent())[1]);
+    return Number(/kiosk (\d+) leads/.exec(String(await bar.textContent()))?.[1]);
   }
 
-  /** Like a power cut. */
+  /** Like a power cut. @param {number} id */
   async kill(id) {
-    const { child } = this.windows.get(id);
+    const { child } = this.window(id);
     this.windows.delete(id);
     const ended = once(child, 'exit');
     killProcess(child);
@@ -176,11 +177,11 @@ class Stage {
     this.windows.clear();
     await Promise.all(
       left.map(async ({ child }) => {
-        if (child.exitCode !== null || child.signalCode !== null) return;
+        if (!isRunning(child)) return;
         const ended = once(child, 'exit');
         if (process.platform === 'win32') killProcess(child);
         else child.kill('SIGTERM');
-        const killer = setTimeout(() => killProcess(child), PATIENCE_MS / 3);
+        const killer = setTimeout(() => killProcess(child), TIMEOUT_MS / 3);
         await ended;
         clearTimeout(killer);
       }),
@@ -188,6 +189,7 @@ class Stage {
   }
 }
 
+/** @param {Stage} stage */
 async function play(stage) {
   await Promise.all(KIOSKS.map((id) => stage.open(id)));
   await stage.show('Three kiosks of one site. They sell from one pool, without a server.', ...KIOSKS);
@@ -201,16 +203,16 @@ async function play(stage) {
   await Promise.all([stage.print(2), stage.print(3)]);
   await stage.show(`Two clerks sell at the same moment: ${both.join(' and ')}. No number is sold twice.`, 2, 3);
 
-  await stage.keep(1);
+  await stage.setUpReserves(1);
   await stage.show(`A manager lets each kiosk keep ${KEEP} tickets in reserve, for when the network is down.`, 1);
   await stage.go(1, 'Sell');
 
   const leader = await stage.leader(1);
-  const [next, third] = KIOSKS.filter((id) => id !== leader);
+  const [next, third] = /** @type {[number, number]} */ (KIOSKS.filter((id) => id !== leader));
   await stage.kill(leader);
   const killed = performance.now();
   const without = await stage.sell(next, 2);
-  const seconds = ((performance.now() - killed - (stage.fast ? 0 : TOUCH_MS)) / 1_000).toFixed(1);
+  const seconds = ((performance.now() - killed - (stage.options.fast ? 0 : TOUCH_MS)) / 1_000).toFixed(1);
   await stage.print(next);
   await stage.show(
     `Kiosk ${leader} was the leader and was killed, like in a power cut. Kiosk ${next} sold ${without} ${seconds} s later.`,
@@ -253,23 +255,22 @@ async function play(stage) {
 }
 
 async function main() {
-  const args = process.argv.slice(2);
-  if (args.includes('--help') || args.includes('-h')) {
-    process.stdout.write(HELP);
-    return;
-  }
-  const options = readArguments(args);
+  const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
+  const pictures = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : fromCaller(values.pictures);
   const virtual = !hasDisplay();
   await setup({ window: true, virtualDisplay: virtual });
   const { _electron } = await import('@playwright/test');
-  if (options.empty) rmSync(options.pictures, { recursive: true, force: true });
-  else if (existsSync(options.pictures) && readdirSync(options.pictures).length > 0)
-    throw new SetupError(`${options.pictures} is not empty: choose another folder for the pictures`);
-  mkdirSync(options.pictures, { recursive: true });
+  if (values.pictures === undefined) rmSync(pictures, { recursive: true, force: true });
+  else if (existsSync(pictures) && readdirSync(pictures).length > 0)
+    throw new SetupError(`${pictures} is not empty: choose another folder for the pictures`);
+  mkdirSync(pictures, { recursive: true });
   const folder = mkdtempSync(path.join(os.tmpdir(), 'qk-demo-'));
   const display = virtual ? await startDisplay() : null;
-  const stage = new Stage(_electron, folder, await makeSite(folder), options, display);
-  if (virtual) say('There is no display, so the windows are on a virtual one. See the pictures.');
+  const { site } = makeDemoSite(path.join(folder, 'site'), FOURTH);
+  await placeAtFreePorts(site);
+  const stage = new Stage({ playwright: _electron, folder, site, pictures, fast: values.fast === true, display });
+  if (virtual) log('There is no display, so the windows are on a virtual one. See the pictures.');
+  /** @type {Promise<void> | null} */
   let ending = null;
   const end = () => {
     ending ??= stage
@@ -280,7 +281,7 @@ async function main() {
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end().then(() => process.exit(1)));
   const limit = setTimeout(() => {
-    say(`The demo took longer than ${DEMO_MAX_MS / 60_000} minutes, so it was stopped.`);
+    log(`The demo took longer than ${DEMO_MAX_MS / 60_000} minutes, so it was stopped.`);
     void end().then(() => process.exit(1));
   }, DEMO_MAX_MS);
   const began = performance.now();
@@ -294,9 +295,9 @@ async function main() {
     clearTimeout(limit);
     await end();
   }
-  say(`
+  log(`
 The demo is over after ${Math.round((performance.now() - began) / 1_000)} s. All kiosks have stopped, and their site is deleted.
-${stage.taken} pictures of the windows are in ${options.pictures}`);
+${stage.picturesTaken} pictures of the windows are in ${pictures}`);
 }
 
-main().catch(giveUp);
+main().catch(exitWithError);

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
+// @ts-expect-error The package has no typings.
 import { minVersion, satisfies } from 'semver';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-// @ts-expect-error: this script has no types.
-import { allows, installedLicence, knownHoles, problemsOf } from './dependencies.mjs';
+import { allows, findProblems, findVulnerabilities, installedLicence } from './dependencies.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
 const read = (name: string) => JSON.parse(readFileSync(path.join(root, name), 'utf8'));
@@ -22,7 +22,7 @@ const SUM = `sha512-${'A'.repeat(86)}==`;
 
 describe('what the project installs', () => {
   it('is pinned, has a checksum and an allowed licence, and runs no scripts', () => {
-    expect(problemsOf(read('package.json'), read('package-lock.json'), installedLicence)).toEqual([]);
+    expect(findProblems(read('package.json'), read('package-lock.json'), installedLicence)).toEqual([]);
   });
 
   it('each exception is reported', () => {
@@ -30,10 +30,10 @@ describe('what the project installs', () => {
       lockfileVersion: 3,
       packages: { '': {}, 'node_modules/a': { version: '1.0.0', integrity: SUM, license: 'MIT', ...entry } },
     });
-    const problems = (entry: object) => problemsOf({ dependencies: { a: '1.0.0' } }, lock(entry), () => undefined);
+    const problems = (entry: object) => findProblems({ dependencies: { a: '1.0.0' } }, lock(entry), () => undefined);
     expect(problems({})).toEqual([]);
     for (const kind of ['dependencies', 'devDependencies', 'optionalDependencies'])
-      expect(problemsOf({ [kind]: { a: '^1.0.0' } }, lock({}), () => undefined)[0]).toMatch(/has to name one version/);
+      expect(findProblems({ [kind]: { a: '^1.0.0' } }, lock({}), () => undefined)[0]).toMatch(/has to name one version/);
     expect(problems({ version: '1.0.1' })[0]).toMatch(/is 1\.0\.0 in package\.json and 1\.0\.1 in the lock file/);
     expect(problems({ integrity: undefined })[0]).toMatch(/has no SHA-512/);
     expect(problems({ integrity: 'sha1-x' })[0]).toMatch(/has no SHA-512/);
@@ -82,7 +82,8 @@ describe('known vulnerabilities', () => {
   });
   afterAll(() => server.close());
 
-  const holes = (): Promise<readonly string[] | null> => knownHoles(lock, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const holes = (): Promise<readonly string[] | null> =>
+    findVulnerabilities(lock, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   const known = (severity: string) => [
     { id: 1, url: 'https://holes.example/1', title: 'lets strangers in', severity, vulnerable_versions: '*', cwe: [], cvss: {} },
   ];

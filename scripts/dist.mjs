@@ -3,9 +3,10 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { makePapers } from './dist/papers.mjs';
 import { prepareSite } from './dist/site.mjs';
-import { chooseTargets, obstacle } from './dist/targets.mjs';
-import { ROOT } from './setup/paths.mjs';
-import { giveUp, SetupError, say, step } from './setup/report.mjs';
+import { chooseTargets, findObstacle } from './dist/targets.mjs';
+import { parseOptions } from './setup/options.mjs';
+import { fromCaller, ROOT } from './setup/paths.mjs';
+import { exitWithError, log, SetupError, step } from './setup/report.mjs';
 import { isFallback, runtimeVersion } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 
@@ -23,41 +24,28 @@ By default it makes all that are possible here.
 const RELEASE = path.join(ROOT, 'release');
 const MADE = path.join(RELEASE, '.made');
 
-function readArguments(args) {
-  const wanted = [];
-  let site = null;
-  for (let index = 0; index < args.length; index += 1) {
-    const word = args[index];
-    if (word === '--site') {
-      index += 1;
-      if (args[index] === undefined) throw new SetupError("--site needs the site's folder; see npm run dist -- --help");
-      site = path.resolve(process.env.INIT_CWD ?? process.cwd(), args[index]);
-    } else if (word.startsWith('-')) throw new SetupError(`npm run dist knows no "${word}"; see npm run dist -- --help`);
-    else wanted.push(word);
-  }
-  return { wanted, site };
-}
-
-/** The packages that can be made. An impossible one is an error if it was requested by name; else it is left out with a reason. */
-async function possible(targets, named) {
+/**
+ * The packages that can be made. An impossible one is an error if it was requested by name; else it is left out with a reason.
+ * @param {import('./dist/targets.mjs').Target[]} targets @param {boolean} named
+ */
+async function filterTargets(targets, named) {
   const makeable = [];
   for (const target of targets) {
-    const reason = await obstacle(target);
+    const reason = await findObstacle(target);
     if (reason === null) makeable.push(target.name);
     else if (named) throw new SetupError(reason);
-    else say(`Left out: ${reason}.`);
+    else log(`Left out: ${reason}.`);
   }
   return makeable;
 }
 
 async function main() {
-  const args = process.argv.slice(2);
-  if (args.includes('--help')) {
-    process.stdout.write(HELP);
-    return;
-  }
-  const { wanted, site } = readArguments(args);
-  const targets = await possible(chooseTargets(wanted, process.platform), wanted.length > 0);
+  const { values, positionals: wanted } = parseOptions('npm run dist', HELP, {
+    options: { site: { type: 'string' } },
+    allowPositionals: true,
+  });
+  const site = values.site === undefined ? null : fromCaller(values.site);
+  const targets = await filterTargets(chooseTargets(wanted, process.platform), wanted.length > 0);
   await setup({ window: true });
   process.chdir(ROOT);
   const require = createRequire(import.meta.url);
@@ -71,9 +59,9 @@ async function main() {
   const electronVersion = runtimeVersion();
   const { version: plain } = require(path.join(ROOT, 'package.json'));
   const version = isFallback() ? `${plain}-fallback` : plain;
-  if (isFallback()) say(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
+  if (isFallback()) log(`This package contains the fallback runtime, Electron ${electronVersion}: for tests, NOT for production.`);
   await step('icons and papers', () => makePapers(MADE, version));
-  const own = site === null ? null : await step("the site's own files", () => prepareSite(site, RELEASE));
+  const siteFiles = site === null ? null : await step("the site's own files", () => prepareSite(site, RELEASE));
   await build({
     projectDir: ROOT,
     targets: Platform.current().createTarget(targets),
@@ -85,15 +73,17 @@ async function main() {
       electronVersion,
       electronDist: path.join(ROOT, 'node_modules', 'electron', 'dist'),
       extraMetadata: { version },
-      ...(own === null ? {} : { directories: { output: own.output }, extraResources: [{ from: own.shown, to: 'site' }] }),
+      ...(siteFiles === null
+        ? {}
+        : { directories: { output: siteFiles.output }, extraResources: [{ from: siteFiles.publicFiles, to: 'site' }] }),
     },
   });
-  say(`The packages are in ${own?.output ?? RELEASE}.`);
-  if (own !== null) {
-    own.publish();
-    say(`Each kiosk's own file is in ${own.provisioning}; bring it on a USB stick and open it at the first start.`);
-    say(`The codes that open them are in ${own.codes}: send those separately.`);
+  log(`The packages are in ${siteFiles?.output ?? RELEASE}.`);
+  if (siteFiles !== null) {
+    siteFiles.publish();
+    log(`Each kiosk's own file is in ${siteFiles.provisioning}; bring it on a USB stick and open it at the first start.`);
+    log(`The codes that open them are in ${siteFiles.codes}: send those separately.`);
   }
 }
 
-main().catch(giveUp);
+main().catch(exitWithError);

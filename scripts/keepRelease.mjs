@@ -1,6 +1,6 @@
 import { runnerImport } from 'vite';
 import './test/state.mjs';
 
-/** Makes the kept release anew: see main/kiosk/testing/releases/README.md. */
+/** Rebuilds the kept release: see main/kiosk/testing/releases/README.md. */
 const { module } = await runnerImport('/main/kiosk/testing/keepRelease.ts', { configFile: false });
 await module.keepRelease();

@@ -1,7 +1,8 @@
-import { spawn } from 'node:child_process';
 import path from 'node:path';
-import { ROOT } from './setup/paths.mjs';
-import { giveUp, say } from './setup/report.mjs';
+import { exitWithUsage, parseOptions } from './setup/options.mjs';
+import { builtProgram, PLAYWRIGHT, ROOT } from './setup/paths.mjs';
+import { runNode } from './setup/processes.mjs';
+import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
@@ -17,48 +18,36 @@ Long versions of the tests and the benches, one after another. They take about 1
   benches     next to etcd, a log with 1,000,000 sales, and the window; with their bounds
 `;
 
-/** @param {string} minutes */
-function partsOf(minutes) {
+/** @param {string} minutes @returns {[name: string, ...command: string[]][]} */
+function listParts(minutes) {
   return [
-    ['simulation', 'simulate', '--minutes', minutes],
-    ['simulation with reserves', 'simulate', '--reserves', '--minutes', minutes],
-    ['nemesis', 'nemesis', '--runs', '20', '--seconds', '20'],
-    ['cuts of three', 'nemesis', '--cuts', '3'],
-    ['cuts of five', 'nemesis', '--cuts', '5'],
-    ['reserves', 'nemesis', '--reserves', '--runs', '10'],
-    ['fuzz', 'fuzz'],
-    ['random clicks', path.join(ROOT, 'node_modules/@playwright/test/cli.js'), 'test', 'clicking', '--repeat-each', '45'],
+    ['simulation', builtProgram('simulate'), '--minutes', minutes],
+    ['simulation with reserves', builtProgram('simulate'), '--reserves', '--minutes', minutes],
+    ['nemesis', builtProgram('nemesis'), '--runs', '20', '--seconds', '20'],
+    ['cuts of three', builtProgram('nemesis'), '--cuts', '3'],
+    ['cuts of five', builtProgram('nemesis'), '--cuts', '5'],
+    ['reserves', builtProgram('nemesis'), '--reserves', '--runs', '10'],
+    ['fuzz', builtProgram('fuzz')],
+    ['random clicks', PLAYWRIGHT, 'test', 'clicking', '--repeat-each', '45'],
     ['demo', path.join(ROOT, 'scripts', 'demo.mjs'), '--fast'],
-    ['bench against etcd', 'bench', 'compare'],
-    ['bench of a long history', 'bench', 'growth'],
-    ['bench of the window', 'bench', 'window'],
+    ['bench against etcd', builtProgram('bench'), 'compare'],
+    ['bench of a long history', builtProgram('bench'), 'growth'],
+    ['bench of the window', builtProgram('bench'), 'window'],
   ];
 }
 
-function run(program, args, env) {
-  return new Promise((resolve) => {
-    const file = path.extname(program) === '' ? path.join(ROOT, 'out', 'main', `${program}.js`) : program;
-    const child = spawn(process.execPath, [file, ...args], { cwd: ROOT, stdio: 'inherit', env });
-    child.on('close', (code) => resolve(code ?? 1));
-  });
-}
-
 async function main() {
-  const args = process.argv.slice(2);
-  const minutes = args[0] === '--minutes' ? args[1] : '30';
-  if (args.includes('--help') || !/^[1-9]\d{0,3}$/.test(minutes ?? '') || (args.length > 0 && args.length !== 2)) {
-    process.stdout.write(HELP);
-    return args.includes('--help') ? 0 : 2;
-  }
+  const { minutes = '30' } = parseOptions('npm run nightly', HELP, { options: { minutes: { type: 'string' } } }).values;
+  if (!/^[1-9]\d{0,3}$/.test(minutes)) exitWithUsage('npm run nightly', `--minutes is a whole number from 1 to 9999, not "${minutes}"`);
   await setup({ window: true, virtualDisplay: process.platform === 'linux', faults: true, browser: true });
   const display = process.platform === 'linux' ? await startDisplay() : null;
-  const parts = partsOf(minutes);
+  const parts = listParts(minutes);
   const failed = [];
-  for (const [name, program, ...rest] of parts) {
-    say(`\n== ${name}`);
+  for (const [name, ...command] of parts) {
+    log(`\n== ${name}`);
     const began = performance.now();
-    const status = await run(program, rest, windowEnvironment(display));
-    say(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - began) / 60_000).toFixed(1)} min`);
+    const status = await runNode(command, windowEnvironment(display));
+    log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - began) / 60_000).toFixed(1)} min`);
     if (status !== 0) failed.push(name);
   }
   await display?.stop();
@@ -68,4 +57,4 @@ async function main() {
   return failed.length > 0 ? 1 : 0;
 }
 
-main().then((status) => process.exit(status), giveUp);
+main().then((status) => process.exit(status), exitWithError);

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { ROOT } from './setup/paths.mjs';
-import { giveUp, say } from './setup/report.mjs';
+import { PLAYWRIGHT, ROOT } from './setup/paths.mjs';
+import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
@@ -19,8 +19,7 @@ async function main() {
   const display = await startDisplay();
   const results = path.join(ROOT, 'test-results', 'e2e');
   try {
-    const cli = path.join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
-    execFileSync(process.execPath, [cli, 'test', '-g', Object.keys(PICTURES).join('|')], {
+    execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', Object.keys(PICTURES).join('|')], {
       cwd: ROOT,
       stdio: 'inherit',
       env: windowEnvironment(display),
@@ -36,9 +35,9 @@ async function main() {
     if (folder === undefined) throw new Error(`no pictures of the test "${test} ..." in ${results}`);
     for (const name of names) {
       copyFileSync(path.join(results, folder, `${name}.png`), path.join(target, `${name}.png`));
-      say(path.join('docs', 'pictures', `${name}.png`));
+      log(path.join('docs', 'pictures', `${name}.png`));
     }
   }
 }
 
-main().catch(giveUp);
+main().catch(exitWithError);

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
+import { errorCode } from './setup/report.mjs';
 
 /** Below the ephemeral ports of every system: an outgoing connection could take one of those before the kiosk listens. */
 const [FIRST, END] = [10_000, 32_768];
@@ -20,7 +21,7 @@ export async function freePorts(count) {
       await once(server, 'listening');
       held.set(port, server);
     } catch (error) {
-      if (error.code !== 'EADDRINUSE') throw error;
+      if (errorCode(error) !== 'EADDRINUSE') throw error;
     }
   }
   await Promise.all([...held.values()].map((server) => new Promise((resolve) => server.close(resolve))));
@@ -34,6 +35,6 @@ export async function freePorts(count) {
 export async function placeAtFreePorts(siteFile) {
   const site = JSON.parse(await readFile(siteFile, 'utf8'));
   const ports = await freePorts(site.kiosks.length);
-  const kiosks = site.kiosks.map((kiosk, index) => ({ ...kiosk, port: ports[index] }));
+  const kiosks = ports.map((port, index) => ({ ...site.kiosks[index], port }));
   await writeFile(siteFile, JSON.stringify({ ...site, kiosks }));
 }

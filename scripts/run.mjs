@@ -3,14 +3,14 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { hasDisplay } from './setup/libraries.mjs';
-import { ROOT } from './setup/paths.mjs';
-import { giveUp, say } from './setup/report.mjs';
+import { builtProgram, fromCaller } from './setup/paths.mjs';
+import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { DEMO_KIOSKS, demoFolder } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { electronCommand, passOn, pictureFile } from './start/electron.mjs';
+import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
-/** `npm run kiosk|client|site|verify|simulate|bench|nemesis -- ...`: installs what is missing, then runs the program. */
+/** `npm run <program> -- ...`: installs what is missing, then runs the program. */
 const [program = '', ...args] = process.argv.slice(2);
 
 /** The developers' programs have bundles of their own. All others are subcommands of cli.js. */
@@ -19,25 +19,25 @@ const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
 /** Runs the program in this process, so that it gets all signals and standard streams. */
 async function runInProcess() {
   const [name, words] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
-  const file = path.join(ROOT, 'out', 'main', `${name}.js`);
+  const file = builtProgram(name);
   process.argv = [process.execPath, file, ...words];
   await import(pathToFileURL(file).href);
 }
 
 /** @param {string} kiosk @param {string} siteFile */
-async function kioskWindow(kiosk, siteFile) {
+async function runWithWindow(kiosk, siteFile) {
   await setup({ window: true });
   const display = hasDisplay() ? null : await startDisplay({ endsWithLastWindow: true });
   const picture = pictureFile(siteFile, kiosk);
-  if (display !== null) say(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
+  if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
   const { command, args: first } = electronCommand();
   // A kiosk of the demo returns to its place beside the others.
-  const place = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
-  const child = spawn(command, [...place, ...(display === null ? [] : [`--picture=${picture}`]), ...first, ...args], {
+  const column = path.dirname(siteFile) === demoFolder() ? [`--window-column=${kiosk}/${DEMO_KIOSKS.length}`] : [];
+  const child = spawn(command, [...column, ...(display === null ? [] : [`--picture=${picture}`]), ...first, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
     env: windowEnvironment(display),
   });
-  passOn(child);
+  forwardErrors(child);
   for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => child.kill('SIGTERM'));
   child.on('close', async (code, signal) => {
     await display?.stop();
@@ -54,7 +54,7 @@ function findWindowKiosk() {
       options: { site: text, data: text, metrics: text, rejoin: { type: 'boolean' } },
       allowPositionals: true,
     });
-    const siteFile = path.resolve(process.env.INIT_CWD ?? '', values.site ?? path.join(demoFolder(), 'site.json'));
+    const siteFile = fromCaller(values.site ?? path.join(demoFolder(), 'site.json'));
     return positionals[0] === undefined ? null : { id: positionals[0], siteFile };
   } catch {
     return null;
@@ -63,11 +63,11 @@ function findWindowKiosk() {
 
 async function main() {
   const kiosk = program === 'kiosk' ? findWindowKiosk() : null;
-  if (kiosk !== null) return kioskWindow(kiosk.id, kiosk.siteFile);
+  if (kiosk !== null) return runWithWindow(kiosk.id, kiosk.siteFile);
   // Programs without a window don't need Electron.
   const window = program === 'bench' && !args.includes('--help');
   await setup({ window, virtualDisplay: window, faults: program === 'nemesis' });
   return runInProcess();
 }
 
-main().catch(giveUp);
+main().catch(exitWithError);

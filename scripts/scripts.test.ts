@@ -6,16 +6,16 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { skipOnWindows } from '../shared/testing/platform';
 import { APP_VERSION } from '../shared/version';
-import { icnsOf, icoOf } from './dist/icons.mjs';
+import { encodeIcns, encodeIco } from './dist/icons.mjs';
 import { chooseTargets } from './dist/targets.mjs';
 import { nodeIsRecent } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { runtimeName } from './setup/runtime.mjs';
-import { holdDemo } from './start/demo.mjs';
+import { lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
-import { isNoise, passOn } from './start/electron.mjs';
-import { mayRunAgain, ofNemesis, ofPlaywright, ofVitest, settle, sum } from './test/counts.mjs';
+import { forwardErrors, isNoise } from './start/electron.mjs';
+import { countNemesis, countPlaywright, countVitest, type Named, mayRunAgain, mergeRetry, sum } from './test/counts.mjs';
 
 const scripts = import.meta.dirname;
 
@@ -81,7 +81,7 @@ describe('the set-up', () => {
     expect(waited).toBe(2);
     const child = spawn(process.execPath, ['-e', '']);
     await once(child, 'exit');
-    expect(isAlive(child.pid)).toBe(false);
+    expect(isAlive(child.pid!)).toBe(false);
     expect(isAlive(process.pid)).toBe(true);
     const { mkdir } = await import('node:fs/promises');
     // The owner is dead, or its process id is used by another process now.
@@ -115,11 +115,11 @@ describe('npm start', () => {
   it('runs once per demo folder, and takes over from a killed one', async () => {
     vi.stubEnv('QUORUM_HOME', folder);
     const pid = path.join(folder, 'demo', 'start.pid');
-    holdDemo()();
-    const release = holdDemo();
+    lockDemo()();
+    const release = lockDemo();
     expect(await readFile(pid, 'utf8')).toBe(String(process.pid));
     // Another process had this id before.
-    holdDemo();
+    lockDemo();
     release();
     const other = path.join(folder, 'start.mjs');
     await writeFile(other, 'console.log("up"); setInterval(() => {}, 1000);');
@@ -127,12 +127,12 @@ describe('npm start', () => {
     try {
       await once(child.stdout, 'data');
       await writeFile(pid, String(child.pid));
-      expect(() => holdDemo()).toThrow(`npm start, process ${child.pid}`);
+      expect(() => lockDemo()).toThrow(`npm start, process ${child.pid}`);
     } finally {
       child.kill('SIGKILL');
     }
     await once(child, 'exit');
-    holdDemo()();
+    lockDemo()();
     expect(await readdir(path.join(folder, 'demo'))).toEqual([]);
   });
 
@@ -170,7 +170,7 @@ describe('npm start', () => {
     const remark = '[1:1219/225452.087020:ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY';
     const script = `console.error(${JSON.stringify(`${remark}\n${own}`)}); process.kill(process.pid, 'SIGKILL')`;
     const child = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'inherit', 'pipe'] });
-    passOn(child, '[kiosk 1] ');
+    forwardErrors(child, '[kiosk 1] ');
     await once(child, 'close');
     vi.restoreAllMocks();
     expect(said.filter((line) => line.includes(remark))).toHaveLength(count);
@@ -179,7 +179,7 @@ describe('npm start', () => {
 
 describe('the count of tests', () => {
   it('adds passed, failed and skipped, with the reasons', () => {
-    const unit = ofVitest({
+    const unit = countVitest({
       testResults: [
         {
           status: 'passed',
@@ -205,7 +205,7 @@ describe('the count of tests', () => {
         { name: 'p', reason: 'not installed here: /usr/sbin/cupsd' },
       ],
     });
-    const e2e = ofPlaywright({
+    const e2e = countPlaywright({
       suites: [
         {
           suites: [
@@ -238,7 +238,7 @@ describe('the count of tests', () => {
       ],
       skipped: [{ name: 'e (electron)', reason: 'not root' }],
     });
-    const nemesis = ofNemesis([
+    const nemesis = countNemesis([
       { ok: true, seed: 1, missing: [] },
       { ok: false, seed: 2, report: 'sold twice: 7', missing: ['no tc'] },
     ]);
@@ -251,7 +251,7 @@ describe('the count of tests', () => {
     expect(all).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
   });
 
-  const counts = (...failed: object[]) => ({ passed: 9, failed, skipped: [] });
+  const counts = (...failed: Named[]) => ({ passed: 9, failed, skipped: [] });
   const late = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
 
   it.each([
@@ -267,10 +267,10 @@ describe('the count of tests', () => {
 
   it('reports a test as flaky if it passes the second time, else as failed', () => {
     const other = { ...late, name: 'b' };
-    expect(settle(counts(late), counts())).toEqual({ passed: 9, failed: [], flaky: [late], skipped: [] });
-    expect(settle(counts(late, other), counts(late))).toMatchObject({ failed: [late], flaky: [other] });
-    expect(settle(counts(late), counts(other))).toMatchObject({ failed: [other], flaky: [late] });
-    expect(sum([settle(counts(late), counts()), counts()])).toEqual({ passed: 18, failed: [], flaky: [late], skipped: [] });
+    expect(mergeRetry(counts(late), counts())).toEqual({ passed: 9, failed: [], flaky: [late], skipped: [] });
+    expect(mergeRetry(counts(late, other), counts(late))).toMatchObject({ failed: [late], flaky: [other] });
+    expect(mergeRetry(counts(late), counts(other))).toMatchObject({ failed: [other], flaky: [late] });
+    expect(sum([mergeRetry(counts(late), counts()), counts()])).toEqual({ passed: 18, failed: [], flaky: [late], skipped: [] });
   });
 });
 
@@ -282,22 +282,22 @@ describe('the version', () => {
 
 describe('the packages', () => {
   it('are those of this system; for another one it says where they are made', () => {
-    expect(chooseTargets(['deb', 'appimage'], 'linux').map(({ name }: { name: string }) => name)).toEqual(['deb', 'AppImage']);
-    expect(chooseTargets([], 'win32').map(({ name }: { name: string }) => name)).toEqual(['dir', 'nsis']);
+    expect(chooseTargets(['deb', 'appimage'], 'linux').map(({ name }) => name)).toEqual(['deb', 'AppImage']);
+    expect(chooseTargets([], 'win32').map(({ name }) => name)).toEqual(['dir', 'nsis']);
     expect(() => chooseTargets(['dmg'], 'linux')).toThrow('dmg is made on macOS');
     expect(() => chooseTargets(['floppy'], 'linux')).toThrow('there is no package "floppy"');
   });
 
   it('have valid icon files', () => {
     const png = Buffer.from('a picture');
-    const ico = icoOf([
+    const ico = encodeIco([
       { size: 16, png },
       { size: 256, png },
     ]);
     expect([ico.readUInt16LE(2), ico.readUInt16LE(4), ico[6], ico[22]]).toEqual([1, 2, 16, 0]);
     const offset = ico.readUInt32LE(22 + 12);
     expect(ico.subarray(offset, offset + ico.readUInt32LE(22 + 8))).toEqual(png);
-    const icns = icnsOf([{ type: 'ic07', png }]);
+    const icns = encodeIcns([{ type: 'ic07', png }]);
     expect(icns.subarray(0, 4).toString()).toBe('icns');
     expect(icns.readUInt32BE(4)).toBe(icns.length);
     expect(icns.subarray(8, 12).toString()).toBe('ic07');

@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { build, buildFresh } from './setup/build.mjs';
-import { checkNode, dependenciesFresh, installDependencies } from './setup/dependencies.mjs';
+import { build, isBuildFresh } from './setup/build.mjs';
+import { areDependenciesFresh, checkNode, installDependencies } from './setup/dependencies.mjs';
 import {
   hasDisplay,
   installBrowser,
@@ -12,8 +12,8 @@ import {
 } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
-import { giveUp, SetupError, say } from './setup/report.mjs';
-import { installRuntime, isFallback, runtimeFresh } from './setup/runtime.mjs';
+import { exitWithError, log, SetupError } from './setup/report.mjs';
+import { installRuntime, isFallback, isRuntimeFresh } from './setup/runtime.mjs';
 import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 
 /**
@@ -32,7 +32,7 @@ export async function setup({
 }) {
   checkNode();
   if (!isReady(window, virtualDisplay)) {
-    await alone(async () => {
+    await withCheckoutLock(async () => {
       await installDependencies();
       if (window) {
         await installLibraries(virtualDisplay);
@@ -50,20 +50,22 @@ export async function setup({
   }
 }
 
+/** @param {boolean} window @param {boolean} virtualDisplay */
 function isReady(window, virtualDisplay) {
-  return dependenciesFresh() && buildFresh() && (!window || (runtimeFresh() && missingPackages(virtualDisplay).length === 0));
+  return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && missingPackages(virtualDisplay).length === 0));
 }
 
-/** The lock is in out/, which exists before node_modules and is never deleted. */
-async function alone(work) {
+/** The lock is in out/, which exists before node_modules and is never deleted. @param {() => Promise<void>} work */
+async function withCheckoutLock(work) {
   try {
-    await withLock(path.join(ROOT, 'out'), work, () => say('Another program is installing the dependencies; waiting ...'));
+    await withLock(path.join(ROOT, 'out'), work, () => log('Another program is installing the dependencies; waiting ...'));
   } catch (error) {
-    if (!['EACCES', 'EPERM', 'EROFS'].includes(error.code)) throw error;
+    const { code = '', path: file = ROOT } = /** @type {NodeJS.ErrnoException} */ (error);
+    if (!['EACCES', 'EPERM', 'EROFS'].includes(code)) throw error;
     throw new SetupError(
-      `The set-up is not complete, and can't write to ${error.path ?? ROOT} (${error.code}): run it as the owner of ${ROOT}, or use a clone of your own.`,
+      `The set-up is not complete, and can't write to ${file} (${code}): run it as the owner of ${ROOT}, or use a clone of your own.`,
     );
   }
 }
 
-if (process.argv[1] === import.meta.filename) setup({ window: true }).catch(giveUp);
+if (process.argv[1] === import.meta.filename) setup({ window: true }).catch(exitWithError);

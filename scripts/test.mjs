@@ -1,13 +1,16 @@
-import { spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { findChromium, hasDisplay, isDebianRoot } from './setup/libraries.mjs';
-import { ROOT } from './setup/paths.mjs';
-import { giveUp, say } from './setup/report.mjs';
+import { exitWithUsage, parseOptions } from './setup/options.mjs';
+import { builtProgram, PLAYWRIGHT, ROOT, readJson } from './setup/paths.mjs';
+import { runNode } from './setup/processes.mjs';
+import { errorMessage, exitWithError, log } from './setup/report.mjs';
 import { isFallback } from './setup/runtime.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { mayRunAgain, ofNemesis, ofPlaywright, ofVitest, settle, sum } from './test/counts.mjs';
+import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, sum } from './test/counts.mjs';
+
+/** @typedef {import('./test/counts.mjs').Counts} Counts */
 
 const RESULTS = path.join(ROOT, 'test-results');
 
@@ -26,35 +29,32 @@ The last line has the totals. With CI=true, as root on Debian, a skipped test co
 tests fail, and none of them is random, they run again. A test that passes then is reported as flaky.
 `;
 
-/** Runs a program with the same Node as the kiosks, and passes on its output. Resolves with its exit status. */
-function run(args, env = process.env) {
-  return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
-    child.on('close', (code) => resolve(code ?? 1));
-  });
-}
-
+/** @param {string[]} parts */
 function bin(...parts) {
   return path.join(ROOT, 'node_modules', ...parts);
 }
 
-/** A tool without counts is one test. */
-async function yesOrNo(name, args) {
-  const status = await run(args);
+/** Runs a tool that has no report. It counts as one test. @param {string} name @param {string[]} args */
+async function runCheck(name, args) {
+  const status = await runNode(args);
   return status === 0
     ? { passed: 1, failed: [], skipped: [] }
     : { passed: 0, failed: [{ name, reason: `exit status ${status}` }], skipped: [] };
 }
 
-/** A runner with a report file. If it crashes or runs nothing, it has failed. */
-async function reporting(args, file, read, env) {
+/**
+ * A runner with a report file. If it crashes or runs nothing, it has failed.
+ * @param {string[]} args @param {string} file @param {(report: any) => Counts} read @param {NodeJS.ProcessEnv} [env]
+ * @returns {Promise<Counts>}
+ */
+async function runWithReport(args, file, read, env) {
   rmSync(file, { force: true });
-  const status = await run(args, env);
+  const status = await runNode(args, env);
   let counts;
   try {
-    counts = read(JSON.parse(readFileSync(file, 'utf8')));
+    counts = read(readJson(file));
   } catch (error) {
-    say(`no report in ${path.relative(ROOT, file)}: ${error.message}`);
+    log(`no report in ${path.relative(ROOT, file)}: ${errorMessage(error)}`);
     return { passed: 0, failed: [{ name: path.basename(file), reason: 'no report' }], skipped: [] };
   }
   if (status !== 0 && counts.failed.length === 0)
@@ -64,12 +64,15 @@ async function reporting(args, file, read, env) {
   return counts;
 }
 
-/** Runs the tests. If only a few fail, they run again: the machine may have been too slow. */
-async function twice(runOn) {
+/**
+ * Runs the tests. If only a few fail, they run again: the machine may have been too slow.
+ * @param {(files: string[]) => Promise<Counts>} runOn
+ */
+async function runWithRetry(runOn) {
   const first = await runOn([]);
   if (!mayRunAgain(first)) return first;
-  for (const { name, reason } of first.failed) say(`once more: ${name}: ${reason}`);
-  return settle(first, await runOn([...new Set(first.failed.map(({ file }) => file))]));
+  for (const { name, reason } of first.failed) log(`once more: ${name}: ${reason}`);
+  return mergeRetry(first, await runOn([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
 /** Real kiosks with faults, for a short time: all kinds mixed, cuts of each minority of three and some of five, and reserves. */
@@ -83,7 +86,7 @@ const NEMESIS = [
 const QUICK = ['lint', 'types', 'unit', 'selling'];
 const ALL = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
-/** Runs a project of vitest.config.ts. */
+/** Runs a project of vitest.config.ts. @param {string} project */
 async function vitest(project) {
   const file = path.join(RESULTS, `${project}.json`);
   const args = [
@@ -95,19 +98,22 @@ async function vitest(project) {
     '--reporter=json',
     `--outputFile.json=${file}`,
   ];
-  return twice((files) => reporting([...args, ...files], file, ofVitest));
+  return runWithRetry((files) => runWithReport([...args, ...files], file, countVitest));
 }
 
-/** Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop. */
+/**
+ * Runs tests with windows. On Linux two run at a time, each on a virtual display, so that they don't disturb the user's desktop.
+ * @param {string[]} which
+ */
 async function playwright(...which) {
   const file = path.join(RESULTS, 'e2e.json');
   const displays = process.platform === 'linux' ? [await startDisplay(), await startDisplay()] : [];
   try {
     const env = windowEnvironment(displays[0] ?? null);
     if (displays.length > 0) env.QK_DISPLAYS = displays.map(({ name }) => name).join();
-    const args = [bin('@playwright', 'test', 'cli.js'), 'test'];
-    const counts = await twice((files) =>
-      reporting([...args, ...(files.length === 0 ? which : ['--last-failed'])], file, ofPlaywright, env),
+    const args = [PLAYWRIGHT, 'test'];
+    const counts = await runWithRetry((files) =>
+      runWithReport([...args, ...(files.length === 0 ? which : ['--last-failed'])], file, countPlaywright, env),
     );
     if (isFallback() && findChromium() === null)
       counts.skipped.push({ name: 'the page in a current Chromium', reason: 'there is no Chromium here, and the runtime is an old one' });
@@ -118,8 +124,8 @@ async function playwright(...which) {
 }
 
 const RUNNERS = {
-  lint: () => yesOrNo('lint', [bin('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
-  types: () => yesOrNo('types', [bin('typescript', 'bin', 'tsc'), '-p', '.']),
+  lint: () => runCheck('lint', [bin('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
+  types: () => runCheck('types', [bin('typescript', 'bin', 'tsc'), '-p', '.']),
   unit: () => vitest('unit'),
   live: () => vitest('live'),
   platforms: () => vitest('platforms'),
@@ -128,26 +134,19 @@ const RUNNERS = {
   nemesis: async () => {
     const file = path.join(RESULTS, 'nemesis.json');
     const all = [];
-    for (const args of NEMESIS)
-      all.push(await reporting([path.join(ROOT, 'out', 'main', 'nemesis.js'), ...args, '--report', file], file, ofNemesis));
+    for (const args of NEMESIS) all.push(await runWithReport([builtProgram('nemesis'), ...args, '--report', file], file, countNemesis));
     return sum(all);
   },
 };
 
 async function main() {
-  const args = process.argv.slice(2);
-  if (args.includes('--help')) {
-    process.stdout.write(HELP);
-    return 0;
-  }
+  const args = parseOptions('npm test', HELP, { allowPositionals: true }).positionals;
   let names = args;
   if (args.length === 0) names = QUICK;
   else if (args.length === 1 && args[0] === 'all') names = ALL;
   const unknown = names.find((word) => !Object.hasOwn(RUNNERS, word));
-  if (unknown !== undefined) {
-    say(`there is no runner "${unknown}"\n${HELP}`);
-    return 2;
-  }
+  if (unknown !== undefined) exitWithUsage('npm test', `there is no runner "${unknown}"`);
+  /** @param {string[]} some */
   const has = (...some) => some.some((name) => names.includes(name));
   await setup({
     window: has('unit', 'selling', 'e2e'),
@@ -160,24 +159,24 @@ async function main() {
   mkdirSync(RESULTS, { recursive: true });
   const all = [];
   for (const name of names) {
-    say(`\n== ${name}`);
+    log(`\n== ${name}`);
     const began = performance.now();
-    const counts = await RUNNERS[name]();
-    say(
+    const counts = await RUNNERS[/** @type {keyof typeof RUNNERS} */ (name)]();
+    log(
       `== ${name}: ${counts.passed} passed, ${counts.failed.length} failed, ${counts.skipped.length} skipped, ${((performance.now() - began) / 1000).toFixed(0)} s`,
     );
     all.push(counts);
   }
   const total = sum(all);
-  for (const { name, reason } of total.failed) say(`failed: ${name}: ${reason}`);
-  for (const { name, reason } of total.flaky) say(`flaky: ${name}: ${reason}`);
-  for (const { name, reason } of total.skipped) say(`skipped: ${name}: ${reason}`);
+  for (const { name, reason } of total.failed) log(`failed: ${name}: ${reason}`);
+  for (const { name, reason } of total.flaky) log(`flaky: ${name}: ${reason}`);
+  for (const { name, reason } of total.skipped) log(`skipped: ${name}: ${reason}`);
   const strict = process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
-  if (strict) say('With CI=true, skipped tests count as a failure.');
+  if (strict) log('With CI=true, skipped tests count as a failure.');
   process.stdout.write(
     `${total.passed} passed, ${total.failed.length} failed${total.flaky.length > 0 ? `, ${total.flaky.length} flaky` : ''}${total.skipped.length > 0 ? `, ${total.skipped.length} skipped` : ''}\n`,
   );
   return total.failed.length > 0 || strict ? 1 : 0;
 }
 
-main().then((status) => process.exit(status), giveUp);
+main().then((status) => process.exit(status), exitWithError);

@@ -6,10 +6,15 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { app } from 'electron/main';
 
+// Node's and Electron's typings leave out these functions, which Electron's own default app uses too.
+/** @typedef {{ _preloadModules(names: unknown[]): void, _resolveFilename(name: string, parent: null, isMain: boolean): string }} Loader */
+const loader = /** @type {typeof Module & Loader} */ (Module);
+const internalApp = /** @type {typeof app & Record<'setVersion' | 'setAppPath', (value: string) => void>} */ (app);
+
 const preloaded = [];
 let folder;
 for (let index = 1; index < process.argv.length && folder === undefined; index += 1) {
-  const word = process.argv[index];
+  const word = process.argv[index] ?? '';
   if (word === '-r' || word === '--require') {
     index += 1;
     preloaded.push(process.argv[index]);
@@ -23,19 +28,19 @@ if (folder === undefined) {
   process.exit(1);
 }
 // Playwright loads its own module this way.
-if (preloaded.length > 0) Module._preloadModules(preloaded);
+if (preloaded.length > 0) loader._preloadModules(preloaded);
 
-process.defaultApp = true;
+Object.assign(process, { defaultApp: true });
 try {
   const manifest = path.join(folder, 'package.json');
   if (fs.existsSync(manifest)) {
     const { version, productName, name, desktopName } = JSON.parse(fs.readFileSync(manifest, 'utf8'));
-    if (version) app.setVersion(version);
+    if (version) internalApp.setVersion(version);
     if (productName ?? name) app.name = productName ?? name;
     app.setDesktopName(desktopName ?? `${app.name}.desktop`);
-    app.setAppPath(folder);
+    internalApp.setAppPath(folder);
   }
-  const entry = Module._resolveFilename(folder, null, true);
+  const entry = loader._resolveFilename(folder, null, true);
   // Awaited as in a packaged application, so that a top-level `await app.whenReady()` hangs here too.
   await import(pathToFileURL(entry).href);
 } catch (error) {

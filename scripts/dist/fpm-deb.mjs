@@ -6,17 +6,19 @@ import { appendFileSync, chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync
 import os from 'node:os';
 import path from 'node:path';
 
+/** @type {Record<string, string>} */
 const COMPRESSIONS = { gz: 'gzip', xz: 'xz', zst: 'zstd', zstd: 'zstd', none: 'none' };
 
-function readArguments(words) {
+/** @param {readonly string[]} args */
+function readArguments(args) {
+  /** @type {Record<string, string>} */
   const options = {};
+  /** @type {Record<'depends' | 'recommends' | 'sources', string[]>} */
   const lists = { depends: [], recommends: [], sources: [] };
-  for (let index = 0; index < words.length; index += 1) {
-    const word = words[index];
-    const value = () => {
-      index += 1;
-      return words[index];
-    };
+  const rest = [...args];
+  const value = () => rest.shift() ?? '';
+  while (rest.length > 0) {
+    const word = value();
     if (word === '--force' || word === '--debug') continue;
     if (word === '-d' || word === '--depends') lists.depends.push(value());
     else if (word === '--deb-recommends') lists.recommends.push(value());
@@ -27,6 +29,7 @@ function readArguments(words) {
   return { options, ...lists };
 }
 
+/** @param {readonly string[]} sources @param {string} root */
 function copySources(sources, root) {
   for (const source of sources) {
     const at = source.lastIndexOf('=');
@@ -39,9 +42,10 @@ function copySources(sources, root) {
   execFileSync('chmod', ['-R', 'u+rwX,go+rX,go-w', root]);
 }
 
+/** @param {ReturnType<typeof readArguments>} parsed @param {string} root */
 function control({ options, depends, recommends }, root) {
   const installedKib = Number(execFileSync('du', ['-sk', root], { encoding: 'utf8' }).split('\t')[0]);
-  const [summary, ...more] = (options.description ?? options.name).trim().split('\n');
+  const [summary, ...more] = (options.description ?? options.name ?? '').trim().split('\n');
   const fields = [
     `Package: ${options.name}`,
     `Version: ${options.version}${options.iteration ? `-${options.iteration}` : ''}`,
@@ -59,7 +63,7 @@ function control({ options, depends, recommends }, root) {
   return `${fields.filter((field) => field !== null).join('\n')}\n`;
 }
 
-/** For `dpkg --verify`. */
+/** For `dpkg --verify`. @param {string} root */
 function checksums(root) {
   const list = execFileSync('find', ['.', '-path', './DEBIAN', '-prune', '-o', '-type', 'f', '-exec', 'md5sum', '{}', '+'], {
     cwd: root,
@@ -69,7 +73,10 @@ function checksums(root) {
   return list.replaceAll('  ./', '  ');
 }
 
-/** Runs the builder's script only for the actions that it was written for. dpkg also calls it for others. */
+/**
+ * Runs the builder's script only for the actions that it was written for. dpkg also calls it for others.
+ * @param {string} target @param {string | undefined} source @param {readonly string[]} reasons
+ */
 function maintainerScript(target, source, reasons) {
   if (source === undefined) return;
   const script = readFileSync(source, 'utf8').replace(/^#!.*\n/, '');
@@ -92,7 +99,9 @@ try {
   // Not after an upgrade: the postinst of the new version has already made the link.
   maintainerScript(path.join(debian, 'postrm'), parsed.options['after-remove'], ['remove', 'disappear', 'abort-install']);
   const compression = COMPRESSIONS[parsed.options['deb-compression'] ?? 'xz'] ?? 'xz';
-  execFileSync('dpkg-deb', ['--root-owner-group', `-Z${compression}`, '--build', root, parsed.options.package], { stdio: 'inherit' });
+  execFileSync('dpkg-deb', ['--root-owner-group', `-Z${compression}`, '--build', root, String(parsed.options.package)], {
+    stdio: 'inherit',
+  });
 } finally {
   rmSync(root, { recursive: true, force: true });
 }

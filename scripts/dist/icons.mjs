@@ -7,7 +7,7 @@ const SOURCE = path.join(import.meta.dirname, 'resources', 'icon.svg');
 /** Sizes in pixels: those of the hicolor theme, and 1024 for high-resolution screens. */
 export const SIZES = [16, 22, 24, 32, 48, 64, 96, 128, 256, 512, 1024];
 const ICO_SIZES = [16, 24, 32, 48, 64, 128, 256];
-/** Types of the PNG entries in Apple's icon files. */
+/** Types of the PNG entries in Apple's icon files. @type {[type: string, size: number][]} */
 const ICNS_TYPES = [
   ['ic11', 32],
   ['ic12', 64],
@@ -35,12 +35,12 @@ export async function makeIcons(folder) {
     pngs.set(size, Buffer.from(png));
     writeFileSync(path.join(folder, `${size}x${size}.png`), png);
   }
-  writeFileSync(path.join(folder, 'icon.ico'), icoOf(ICO_SIZES.map((size) => ({ size, png: pngs.get(size) }))));
-  writeFileSync(path.join(folder, 'icon.icns'), icnsOf(ICNS_TYPES.map(([type, size]) => ({ type, png: pngs.get(size) }))));
+  writeFileSync(path.join(folder, 'icon.ico'), encodeIco(ICO_SIZES.map((size) => ({ size, png: pngs.get(size) }))));
+  writeFileSync(path.join(folder, 'icon.icns'), encodeIcns(ICNS_TYPES.map(([type, size]) => ({ type, png: pngs.get(size) }))));
 }
 
 /** Windows' icon file: a directory with 16 bytes per image, then the images. @param {{ size: number, png: Buffer }[]} images */
-export function icoOf(images) {
+export function encodeIco(images) {
   const HEADER = 6;
   const ENTRY = 16;
   const head = Buffer.alloc(HEADER + ENTRY * images.length);
@@ -62,8 +62,9 @@ export function icoOf(images) {
 }
 
 /** Apple's icon file: each image after its type and length. @param {{ type: string, png: Buffer }[]} images */
-export function icnsOf(images) {
+export function encodeIcns(images) {
   const HEADER = 8;
+  /** @param {string} type @param {Buffer} body */
   const block = (type, body) => {
     const head = Buffer.alloc(HEADER);
     head.write(type, 0, 'ascii');

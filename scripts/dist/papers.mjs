@@ -14,7 +14,7 @@ export async function makePapers(folder, version) {
   const page = readFileSync(path.join(import.meta.dirname, 'resources', 'quorum-kiosk.1'), 'utf8').replaceAll('@VERSION@', version);
   // Without a timestamp, so that the same sources give the same file.
   writeFileSync(path.join(folder, 'quorum-kiosk.1.gz'), gzipSync(page, { level: 9 }));
-  const bundled = licencesOf(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
+  const bundled = mergeLicences(['main', 'renderer'].map((part) => readFileSync(path.join(ROOT, 'out', part, 'licences.md'), 'utf8')));
   writeFileSync(path.join(folder, 'licences.md'), `# Libraries in Quorum Kiosk\n\n${bundled.map(({ text }) => text).join('\n')}`);
   const names = bundled.map(({ name }) => name);
   writeFileSync(path.join(folder, 'copyright'), copyright(readFileSync(path.join(ROOT, 'LICENSE'), 'utf8'), names));
@@ -24,13 +24,14 @@ export async function makePapers(folder, version) {
  * Lists each library once, by name. @param {string[]} lists written by the build, with headings "## name - version (SPDX)"
  * @returns {{ name: string, text: string }[]}
  */
-function licencesOf(lists) {
+function mergeLicences(lists) {
   const all = new Map();
   for (const list of lists)
     for (const text of list.split(/^(?=## )/m).slice(1)) all.set(text.slice('## '.length, text.indexOf('\n')).trim(), text);
   return [...all].map(([name, text]) => ({ name, text })).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
+/** @param {string} license @param {string[]} libraries */
 function copyright(license, libraries) {
   const indented = license
     .trim()

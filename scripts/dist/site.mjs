@@ -1,26 +1,26 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { run } from '../setup/command.mjs';
-import { ROOT } from '../setup/paths.mjs';
+import { builtProgram, readJson } from '../setup/paths.mjs';
 
 /**
- * Checks a site and prepares its files in a working folder: the public ones for the packages (`shown`), and the provisioning files with
+ * Checks a site and prepares its files in a working folder: the public ones for the packages (`publicFiles`), and the provisioning files with
  * their codes. Those of an earlier run stay until `publish` is called.
  * @param {string} folder the site's folder
  * @param {string} release the folder of all packages
  * @throws SetupError if the site file or a kiosk's bundle is invalid
  */
 export async function prepareSite(folder, release) {
-  const [shown, staged] = ['site', 'provisioning'].map((name) => path.join(release, '.made', name));
-  for (const working of [shown, staged]) rmSync(working, { recursive: true, force: true });
-  mkdirSync(shown, { recursive: true });
+  const publicFiles = path.join(release, '.made', 'site');
+  const staged = path.join(release, '.made', 'provisioning');
+  for (const working of [publicFiles, staged]) rmSync(working, { recursive: true, force: true });
+  mkdirSync(publicFiles, { recursive: true });
   // This also checks that the site's id is a plain name, so it must come before the id is used in a path.
-  const list = await run(process.execPath, [path.join(ROOT, 'out', 'main', 'cli.js'), 'site', 'provision', folder, '--to', staged]);
-  // trim removes a byte order mark.
-  const { site } = JSON.parse(readFileSync(path.join(folder, 'site.json'), 'utf8').trim());
+  const list = await run(process.execPath, [builtProgram('cli'), 'site', 'provision', folder, '--to', staged]);
+  const { site } = readJson(path.join(folder, 'site.json'));
   // By name, so that nothing else from that folder gets into a package.
   for (const name of ['site.json', 'tickets.pub'])
-    if (existsSync(path.join(folder, name))) copyFileSync(path.join(folder, name), path.join(shown, name));
+    if (existsSync(path.join(folder, name))) copyFileSync(path.join(folder, name), path.join(publicFiles, name));
 
   const output = path.join(release, site);
   const provisioning = path.join(output, 'provisioning');
@@ -33,9 +33,10 @@ export async function prepareSite(folder, release) {
     renameSync(path.join(staged, 'codes.txt'), codes);
     for (const name of provisioningFiles(provisioning)) if (!names.includes(name)) rmSync(path.join(provisioning, name));
   };
-  return { output, shown, provisioning, codes, publish };
+  return { output, publicFiles, provisioning, codes, publish };
 }
 
+/** @param {string} folder */
 function provisioningFiles(folder) {
   return readdirSync(folder).filter((name) => name.endsWith('.provision'));
 }

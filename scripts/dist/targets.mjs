@@ -9,6 +9,7 @@ const TOOLS = 'https://github.com/electron-userland/electron-builder-binaries/re
  * The packages of each system. `fetched`: needs a tool that the builder downloads.
  * @typedef {{ name: string, platform: NodeJS.Platform, fetched: boolean }} Target
  */
+/** @type {Target[]} */
 const TARGETS = [
   { name: 'dir', platform: 'linux', fetched: false },
   { name: 'tar.gz', platform: 'linux', fetched: false },
@@ -19,6 +20,7 @@ const TARGETS = [
   { name: 'dir', platform: 'darwin', fetched: false },
   { name: 'dmg', platform: 'darwin', fetched: true },
 ];
+/** @type {Record<string, string>} */
 const SYSTEMS = { linux: 'Linux', win32: 'Windows', darwin: 'macOS' };
 
 /**
@@ -45,7 +47,7 @@ export function chooseTargets(wanted, platform) {
 }
 
 /** Why a package can't be made now, and what to do; null if it can. @param {Target} target */
-export async function obstacle(target) {
+export async function findObstacle(target) {
   if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await toolsReachable()))
     return 'deb needs dpkg-deb, which is not here: make it on Debian or Ubuntu';
   if (target.fetched && !(await toolsReachable()))
@@ -53,6 +55,7 @@ export async function obstacle(target) {
   return null;
 }
 
+/** @type {Promise<boolean> | undefined} */
 let reachable;
 function toolsReachable() {
   reachable ??= fetch(TOOLS, { method: 'HEAD', redirect: 'manual', signal: AbortSignal.timeout(REACHABLE_MS) }).then(

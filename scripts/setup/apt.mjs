@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { run } from './command.mjs';
-import { SetupError } from './report.mjs';
+import { errorMessage, SetupError } from './report.mjs';
 
 const RETRY_MS = 1000;
 const WAIT_MS = 15 * 60 * 1000;
@@ -11,15 +11,15 @@ const WAIT_MS = 15 * 60 * 1000;
  */
 export async function installPackages(packages, waitMs = WAIT_MS) {
   let waited = 0;
-  let told = '';
+  let reported = '';
   for (const args of [
     ['update', '-qq'],
     ['install', '-y', '-qq', '--no-install-recommends', ...packages],
   ]) {
     for (let holder = await aptGet(args); holder !== null; holder = await aptGet(args)) {
       if (waited >= waitMs) throw new SetupError(`Another package manager is still running: ${holder}. Try again when it has ended.`);
-      if (holder !== told) process.stderr.write(`\n  Waiting for another package manager: ${holder} ...`);
-      told = holder;
+      if (holder !== reported) process.stderr.write(`\n  Waiting for another package manager: ${holder} ...`);
+      reported = holder;
       await wait(RETRY_MS);
       waited += RETRY_MS;
     }
@@ -29,6 +29,7 @@ export async function installPackages(packages, waitMs = WAIT_MS) {
 /**
  * Resolves with null when done, or with the owner of a lock. apt's own DPkg::Lock::Timeout only waits for dpkg's locks, not for those of
  * package lists and downloads.
+ * @param {readonly string[]} args
  */
 async function aptGet(args) {
   try {
@@ -36,7 +37,7 @@ async function aptGet(args) {
     return null;
   } catch (error) {
     // The second message is dpkg's: another program took its lock after apt had released it.
-    const locked = /Could not get lock.*|locked by another process.*/.exec(error.message)?.[0];
+    const locked = /Could not get lock.*|locked by another process.*/.exec(errorMessage(error))?.[0];
     if (locked === undefined) throw error;
     const [, pid, name = 'dpkg'] = /process (?:with pid )?(\d+)(?: \((.+)\))?/.exec(locked) ?? [];
     return pid === undefined ? 'an unknown process' : `${name}, process ${pid}`;

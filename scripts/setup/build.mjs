@@ -29,6 +29,7 @@ const PARTS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part)
  */
 function fingerprint() {
   const hash = createHash('sha256');
+  /** @param {string} file */
   const visit = (file) => {
     const found = statSync(file, { bigint: true });
     if (found.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));
@@ -39,12 +40,12 @@ function fingerprint() {
 }
 
 /** Whether out/ was built from the current sources. */
-export function buildFresh() {
+export function isBuildFresh() {
   return [STAMP, ...PARTS].every(existsSync) && readFileSync(STAMP, 'utf8') === fingerprint();
 }
 
 export async function build() {
-  if (buildFresh()) return;
+  if (isBuildFresh()) return;
   await step('build', async () => {
     const before = fingerprint();
     rmSync(STAMP, { force: true });

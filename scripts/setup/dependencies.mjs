@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
-import { ROOT } from './paths.mjs';
+import { ROOT, readJson } from './paths.mjs';
 import { SetupError, step } from './report.mjs';
 
-const NODE_MINIMUM = [20, 19];
+const NODE_MINIMUM = /** @type {const} */ ([20, 19]);
 const STAMP = path.join(ROOT, 'node_modules', '.quorum-kiosk-lock');
 
 /** @param {string} version for example "20.19.0" */
@@ -29,14 +29,14 @@ function lockHash() {
 }
 
 /** Whether node_modules matches package-lock.json. */
-export function dependenciesFresh() {
+export function areDependenciesFresh() {
   return existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lockHash() && isComplete();
 }
 
 /** Whether all packages that npm lists are there. After an interruption some are missing. */
 function isComplete() {
   try {
-    const { packages } = JSON.parse(readFileSync(path.join(ROOT, 'node_modules', '.package-lock.json'), 'utf8'));
+    const { packages } = readJson(path.join(ROOT, 'node_modules', '.package-lock.json'));
     return Object.keys(packages).every((folder) => existsSync(path.join(ROOT, folder, 'package.json')));
   } catch {
     return false;
@@ -44,7 +44,7 @@ function isComplete() {
 }
 
 export async function installDependencies() {
-  if (dependenciesFresh()) return;
+  if (areDependenciesFresh()) return;
   await step('dependencies (npm ci; half a minute or more)', async () => {
     await run('npm', ['ci', '--loglevel=error', '--no-audit', '--no-fund'], { cwd: ROOT });
     if (!isComplete()) throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');

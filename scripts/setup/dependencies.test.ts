@@ -12,13 +12,13 @@ it('packages are installed again if an interrupted npm left them incomplete', as
     await mkdir(at('node_modules/react'), { recursive: true });
     await writeFile(at('package-lock.json'), 'wanted');
     await writeFile(at('node_modules/.quorum-kiosk-lock'), createHash('sha256').update('wanted').digest('hex'));
-    const { dependenciesFresh } = await import(at('scripts/setup/dependencies.mjs'));
+    const { areDependenciesFresh } = await import(at('scripts/setup/dependencies.mjs'));
 
-    expect(dependenciesFresh(), 'no list of what is installed').toBe(false);
+    expect(areDependenciesFresh(), 'no list of what is installed').toBe(false);
     await writeFile(at('node_modules/.package-lock.json'), JSON.stringify({ packages: { 'node_modules/react': {} } }));
-    expect(dependenciesFresh(), 'an empty package').toBe(false);
+    expect(areDependenciesFresh(), 'an empty package').toBe(false);
     await writeFile(at('node_modules/react/package.json'), '{}');
-    expect(dependenciesFresh()).toBe(true);
+    expect(areDependenciesFresh()).toBe(true);
   } finally {
     await rm(root, { recursive: true });
   }

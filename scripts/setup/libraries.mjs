@@ -1,10 +1,15 @@
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+import { constants, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { installPackages } from './apt.mjs';
-import { SetupError, say, step } from './report.mjs';
+import { canAccess } from './paths.mjs';
+import { errorMessage, log, SetupError, step } from './report.mjs';
 
-/** Debian packages, each with a file or library that shows whether it is installed. For t64, see packageName. */
+/**
+ * A Debian package, with a file or a library that shows whether it is installed. For `t64`, see `packageName`.
+ * @typedef {{ name: string, file?: string, library?: string, t64?: boolean }} Package
+ */
+
 const WINDOW_LIBRARIES = [
   { name: 'libgtk-3-0', library: 'libgtk-3.so.0', t64: true },
   { name: 'libnss3', library: 'libnss3.so' },
@@ -48,10 +53,11 @@ export function hasDisplay(environment = process.env) {
 
 /** @param {boolean} virtualDisplay include what a virtual display needs */
 export function missingPackages(virtualDisplay) {
-  return missingOf(virtualDisplay ? [...VIRTUAL_DISPLAY, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
+  return findMissing(virtualDisplay ? [...VIRTUAL_DISPLAY, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
 }
 
-function missingOf(wanted) {
+/** @param {readonly Package[]} wanted */
+function findMissing(wanted) {
   if (process.platform !== 'linux') return [];
   const loaded = loadableLibraries();
   return wanted
@@ -62,7 +68,7 @@ function missingOf(wanted) {
 /**
  * Returns a package's name on this system. Ubuntu 24.04 and Debian 13 added "t64" to the names of many libraries, and there apt refuses
  * to install "libasound2".
- * @param {{ name: string, t64?: boolean }} entry @param {string} statusFile dpkg's list of installed packages
+ * @param {Package} entry @param {string} statusFile dpkg's list of installed packages
  */
 export function packageName({ name, t64 }, statusFile = '/var/lib/dpkg/status') {
   return t64 && existsSync(statusFile) && /^Package: lib\S+\dt64$/m.test(readFileSync(statusFile, 'utf8')) ? `${name}t64` : name;
@@ -92,7 +98,7 @@ export function isDebianRoot() {
   return isDebian() && process.getuid?.() === 0;
 }
 
-/** Installs the system libraries for windows if this user may do so, else lists them. */
+/** Installs the system libraries for windows if this user may do so, else lists them. @param {boolean} virtualDisplay */
 export async function installLibraries(virtualDisplay) {
   const missing = missingPackages(virtualDisplay);
   if (missing.length === 0) return;
@@ -100,11 +106,11 @@ export async function installLibraries(virtualDisplay) {
     throw new SetupError(
       `The windows need system libraries that are missing here. On Debian their packages are: ${missing.join(' ')}. Install them and try again.`,
     );
-  if (process.getuid() !== 0)
+  if (!isDebianRoot())
     throw new SetupError(
       `The windows need system libraries that only root may install. Run this, then try again:\n\n    sudo ${installCommand(missing)}\n`,
     );
-  say(`Installing missing system libraries with apt-get: ${missing.join(' ')}`);
+  log(`Installing missing system libraries with apt-get: ${missing.join(' ')}`);
   await step('system libraries', () => installPackages(missing));
   const still = missingPackages(virtualDisplay);
   if (still.length > 0) throw new SetupError(`These system libraries are still missing: ${still.join(' ')}`);
@@ -112,17 +118,17 @@ export async function installLibraries(virtualDisplay) {
 
 /** Installs the tools for tests with real faults if this user may do so. Without them, those tests are skipped. */
 export function installFaultTools() {
-  return installTools(missingOf(FAULT_TOOLS), 'the tests of faults', "Some faults can't be tested");
+  return installTools(findMissing(FAULT_TOOLS), 'the tests of faults', "Some faults can't be tested");
 }
 
 /** Installs the tools for tests of printing if this user may do so. */
 export function installPrintTools() {
-  return installTools(missingOf(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
+  return installTools(findMissing(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
 }
 
 /** Installs Wine if this user may do so. */
 export function installWine() {
-  return installTools(missingOf(WINE), 'the tests of Windows', "Windows can't be tested");
+  return installTools(findMissing(WINE), 'the tests of Windows', "Windows can't be tested");
 }
 
 /**
@@ -145,32 +151,27 @@ export function findChromium() {
 export function findProgram(...names) {
   const folders = (process.env.PATH ?? '').split(path.delimiter);
   const files = names.flatMap((name) => folders.map((folder) => path.resolve(folder, name)));
-  return files.find(isExecutable) ?? null;
+  return files.find((file) => canAccess(file, constants.X_OK)) ?? null;
 }
 
-function isExecutable(file) {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** A failure is not fatal: the tests that need these tools are skipped with a reason. */
-async function installTools(missing, what, without) {
+/**
+ * Installs packages. A failure is not fatal: the tests that need them are skipped with a reason.
+ * @param {readonly string[]} missing @param {string} purpose @param {string} consequence
+ */
+async function installTools(missing, purpose, consequence) {
   if (missing.length === 0) return;
   if (!isDebianRoot()) {
-    say(`${without} without ${missing.join(', ')}. On Debian: sudo ${installCommand(missing)}`);
+    log(`${consequence} without ${missing.join(', ')}. On Debian: sudo ${installCommand(missing)}`);
     return;
   }
   try {
-    await step(`tools for ${what}: ${missing.join(' ')}`, () => installPackages(missing));
+    await step(`tools for ${purpose}: ${missing.join(' ')}`, () => installPackages(missing));
   } catch (error) {
-    say(`${without}: ${/^E: .*/m.exec(error.message)?.[0] ?? error.message.split('\n')[0]}`);
+    log(`${consequence}: ${/^E: .*/m.exec(errorMessage(error))?.[0] ?? errorMessage(error).split('\n')[0]}`);
   }
 }
 
+/** @param {readonly string[]} packages */
 function installCommand(packages) {
   return `apt-get install -y --no-install-recommends ${packages.join(' ')}`;
 }

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { errorCode } from './report.mjs';
 
 const RETRY_MS = 200;
 /** A lock without a valid owner is taken over after this time. */
@@ -13,16 +14,16 @@ export function isAlive(pid) {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    return error.code === 'EPERM';
+    return errorCode(error) === 'EPERM';
   }
 }
 
-/** The process id with its start time, because ids are reused. Null if it is not running. */
-function owner(pid) {
+/** Returns a process id with the start time, because ids are reused; null if the process is not running. @param {number} pid */
+function identify(pid) {
   if (!isAlive(pid)) return null;
   if (process.platform !== 'linux') return String(pid);
-  const afterName = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1).split(' ');
-  return `${pid} ${afterName[19]}`;
+  const afterName = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ');
+  return `${pid} ${afterName?.[19]}`;
 }
 
 /**
@@ -34,34 +35,35 @@ function owner(pid) {
 export async function withLock(folder, work, onWait = () => undefined) {
   mkdirSync(folder, { recursive: true });
   const lock = path.join(folder, '.setup-lock');
-  let said = false;
+  let isWaiting = false;
   for (;;) {
     try {
       mkdirSync(lock);
       break;
     } catch (error) {
-      if (error.code !== 'EEXIST') throw error;
+      if (errorCode(error) !== 'EEXIST') throw error;
       if (isOrphan(lock)) {
         rmSync(lock, { recursive: true, force: true });
         continue;
       }
-      if (!said) onWait();
-      said = true;
+      if (!isWaiting) onWait();
+      isWaiting = true;
       await wait(RETRY_MS);
     }
   }
   try {
-    writeFileSync(path.join(lock, 'pid'), owner(process.pid));
+    writeFileSync(path.join(lock, 'pid'), String(identify(process.pid)));
     return await work();
   } finally {
     rmSync(lock, { recursive: true, force: true });
   }
 }
 
+/** @param {string} lock */
 function isOrphan(lock) {
   try {
-    const said = readFileSync(path.join(lock, 'pid'), 'utf8');
-    return owner(Number.parseInt(said, 10)) !== said;
+    const recorded = readFileSync(path.join(lock, 'pid'), 'utf8');
+    return identify(Number.parseInt(recorded, 10)) !== recorded;
   } catch {
     try {
       return Date.now() - statSync(lock).mtimeMs > ORPHAN_MS;

@@ -1,9 +1,37 @@
+import { accessSync, readFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
 export const ROOT = path.resolve(import.meta.dirname, '../..');
+export const PLAYWRIGHT = path.join(ROOT, 'node_modules', '@playwright', 'test', 'cli.js');
 
-/** Downloads that are shared by all checkouts of this user. */
+/** Returns the path of a program that the build has made. @param {string} name `cli`, or a developer's program such as `bench` */
+export function builtProgram(name) {
+  return path.join(ROOT, 'out', 'main', `${name}.js`);
+}
+
+/** Resolves a path from the folder in which the user typed the command. npm keeps that folder in INIT_CWD. @param {string} file */
+export function fromCaller(file) {
+  return path.resolve(process.env.INIT_CWD ?? '', file);
+}
+
+/** Reads a JSON file, without checking its shape. @param {string} file */
+export function readJson(file) {
+  // `trim` removes a byte order mark.
+  return JSON.parse(readFileSync(file, 'utf8').trim());
+}
+
+/** Reports whether this user has access to a file. @param {string} file @param {number} mode for example `constants.W_OK` */
+export function canAccess(file, mode) {
+  try {
+    accessSync(file, mode);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the folder for downloads that all checkouts of this user share. */
 export function cacheFolder(environment = process.env) {
   if (process.platform === 'win32') return path.join(environment.LOCALAPPDATA ?? os.homedir(), 'quorum-kiosk', 'cache');
   if (process.platform === 'darwin') return path.join(os.homedir(), 'Library', 'Caches', 'quorum-kiosk');

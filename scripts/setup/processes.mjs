@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { ROOT } from './paths.mjs';
 
 /**
  * Returns the program and the arguments to pass to spawn or execFile. On Windows npm is a batch file, which only cmd.exe can run.
@@ -24,4 +25,19 @@ export function killProcess(child) {
  */
 export function wasKilled(status, signal) {
   return signal === 'SIGKILL' || (process.platform === 'win32' && status === 1);
+}
+
+/** @param {import('node:child_process').ChildProcess} child */
+export function isRunning(child) {
+  return child.exitCode === null && child.signalCode === null;
+}
+
+/**
+ * Runs a script with this Node in the checkout's root, and passes its output on.
+ * @param {readonly string[]} args
+ * @returns {Promise<number>} its exit status
+ */
+export function runNode(args, env = process.env) {
+  const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
+  return new Promise((resolve) => child.on('close', (code) => resolve(code ?? 1)));
 }

@@ -6,8 +6,8 @@
 /** An error of the set-up that is shown without a stack trace. */
 export class SetupError extends Error {}
 
-/** @param {string} line */
-export function say(line) {
+/** Writes a line to standard error. @param {string} line */
+export function log(line) {
   process.stderr.write(`${line}\n`);
 }
 
@@ -22,6 +22,7 @@ export async function step(what, run) {
   const began = performance.now();
   process.stderr.write(`- ${what} ...`);
   let shown = '';
+  /** @param {string} text */
   const progress = (text) => {
     if (process.stderr.isTTY && text !== shown) process.stderr.write(`\r- ${what} ... ${text}`);
     shown = text;
@@ -36,8 +37,18 @@ export async function step(what, run) {
   }
 }
 
-/** Prints an error for the user and ends. @param {unknown} error @returns {never} */
-export function giveUp(error) {
-  say(error instanceof SetupError ? error.message : error instanceof Error ? (error.stack ?? error.message) : String(error));
+/** Returns the message of something that was thrown. @param {unknown} error */
+export function errorMessage(error) {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Returns the system's code of an error, for example "EEXIST". @param {unknown} error */
+export function errorCode(error) {
+  return /** @type {NodeJS.ErrnoException} */ (error).code;
+}
+
+/** Prints an error and exits with status 1. @param {unknown} error @returns {never} */
+export function exitWithError(error) {
+  log(error instanceof Error && !(error instanceof SetupError) ? (error.stack ?? error.message) : errorMessage(error));
   process.exit(1);
 }

@@ -5,7 +5,7 @@ import { run } from './command.mjs';
 import { findProgram } from './libraries.mjs';
 import { withLock } from './lock.mjs';
 import { cacheFolder } from './paths.mjs';
-import { SetupError, say, step } from './report.mjs';
+import { log, SetupError, step } from './report.mjs';
 
 /**
  * A program that the tests need on Linux x64, and that neither Debian nor its makers' npm packages offer. It is kept in the user's cache.
@@ -39,6 +39,7 @@ export const ACTIONLINT = {
   executables: ['bin/actionlint', 'actionlint'],
 };
 
+/** @param {Tool} tool */
 function toolFolder({ conda, platform }) {
   return path.join(cacheFolder(), `${conda.replace('=', '-')}-${platform}`);
 }
@@ -60,16 +61,19 @@ export async function installTool(tool) {
   await withLock(cacheFolder(), async () => {
     if (findTool(tool) !== null) return;
     for (const incomplete of [folder, draft]) rmSync(incomplete, { recursive: true, force: true });
-    await step(name, () => (findProgram('micromamba') === null ? downloadArchive(tool, draft) : installCondaPackage(tool, draft)));
+    const install = findProgram('micromamba') === null ? downloadArchive : installCondaPackage;
+    await step(name, () => install(tool, draft));
     renameSync(draft, folder);
-  }).catch((error) => say(`${name} can't be installed: ${error.message}`));
+  }).catch((error) => log(`${name} can't be installed: ${error.message}`));
 }
 
-function installCondaPackage({ conda, platform }, folder) {
+/** @param {Tool} tool @param {string} folder */
+async function installCondaPackage({ conda, platform }, folder) {
   const args = ['create', '-y', '-p', folder, '--platform', platform, '--override-channels', '-c', 'conda-forge', '--no-deps', conda];
-  return run('micromamba', args, { timeoutMs: DOWNLOAD_MS });
+  await run('micromamba', args, { timeoutMs: DOWNLOAD_MS });
 }
 
+/** @param {Tool} tool @param {string} folder */
 async function downloadArchive({ archive, checksums }, folder) {
   const name = path.basename(archive);
   const sums = String(await download(new URL(checksums, archive)));
@@ -83,6 +87,7 @@ async function downloadArchive({ archive, checksums }, folder) {
   rmSync(file);
 }
 
+/** @param {string | URL} url */
 async function download(url) {
   const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_MS) }).catch(() => null);
   if (!response?.ok) throw new SetupError(`${url} can't be downloaded. If micromamba is on PATH, the set-up uses conda-forge instead.`);

@@ -35,5 +35,5 @@ it('downloads a tool from its makers if there is no micromamba, and rejects a da
   expect(findTool(tool)).toBeNull();
   served = archive;
   await installTool(tool);
-  expect(await readFile(findTool(tool), 'utf8')).toBe('the program');
+  expect(await readFile(findTool(tool)!, 'utf8')).toBe('the program');
 });

@@ -1,92 +1,88 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { isAlive } from '../setup/lock.mjs';
-import { ROOT } from '../setup/paths.mjs';
-import { SetupError } from '../setup/report.mjs';
+import { builtProgram, fromCaller, readJson } from '../setup/paths.mjs';
+import { errorCode, SetupError } from '../setup/report.mjs';
 import { seasonFile, seasonFrom } from './season.mjs';
 
 /** The kiosks of the demo site, and those that `npm start` opens. */
 export const ALL_KIOSKS = [1, 2, 3, 4, 5];
 export const DEMO_KIOSKS = [1, 2, 3];
 
-/** The folder with the data of this user's sites, as in main/site/folders.ts. */
-export function homeFolder(environment = process.env) {
-  if (environment.QUORUM_HOME) return path.resolve(environment.INIT_CWD ?? process.cwd(), environment.QUORUM_HOME);
-  if (process.platform === 'win32') return path.join(environment.APPDATA ?? path.join(os.homedir(), 'AppData', 'Roaming'), 'quorum-kiosk');
+/** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
+function homeFolder() {
+  const { QUORUM_HOME, APPDATA, XDG_DATA_HOME } = process.env;
+  if (QUORUM_HOME) return fromCaller(QUORUM_HOME);
+  if (process.platform === 'win32') return path.join(APPDATA ?? path.join(os.homedir(), 'AppData', 'Roaming'), 'quorum-kiosk');
   if (process.platform === 'darwin') return path.join(os.homedir(), 'Library', 'Application Support', 'quorum-kiosk');
-  return path.join(environment.XDG_DATA_HOME || path.join(os.homedir(), '.local', 'share'), 'quorum-kiosk');
+  return path.join(XDG_DATA_HOME || path.join(os.homedir(), '.local', 'share'), 'quorum-kiosk');
 }
 
 export function demoFolder() {
   return path.join(homeFolder(), 'demo');
 }
 
-/** Makes the demo site if it does not exist: five kiosks, three of them members, a season of soccer. */
-export function makeDemoSite() {
-  const folder = demoFolder();
+/**
+ * Makes a demo site in a folder unless it has one: three members, and a season of soccer.
+ * @returns the path of its site file, and whether the site is new
+ */
+export function makeDemoSite(folder = demoFolder(), kiosks = ALL_KIOSKS.length) {
   const site = path.join(folder, 'site.json');
-  const there = existsSync(site);
-  // This also adds the signing key to an old demo site.
-  if (there && existsSync(path.join(folder, 'tickets.pub'))) {
-    markAsDemo(site);
-    return { site, made: false };
+  const existed = existsSync(site);
+  // `site create` also adds the signing key to an old demo site.
+  if (!existed || !existsSync(path.join(folder, 'tickets.pub'))) {
+    mkdirSync(folder, { recursive: true });
+    const options = ['--site', 'demo', '--kiosks', String(kiosks), '--members', String(DEMO_KIOSKS.length), '--from', seasonFile()];
+    const { status, stderr, error } = spawnSync(process.execPath, [builtProgram('cli'), 'site', 'create', folder, ...options]);
+    if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
-  mkdirSync(folder, { recursive: true });
-  try {
-    execFileSync(
-      process.execPath,
-      [
-        path.join(ROOT, 'out', 'main', 'cli.js'),
-        'site',
-        'create',
-        folder,
-        '--site',
-        'demo',
-        '--kiosks',
-        String(ALL_KIOSKS.length),
-        '--members',
-        String(DEMO_KIOSKS.length),
-        '--from',
-        seasonFile(),
-      ],
-      { stdio: 'pipe' },
-    );
-  } catch (error) {
-    throw new SetupError(`the demo site could not be made in ${folder}: ${String(error.stderr ?? error.message).trim()}`);
-  }
-  markAsDemo(site);
-  return { site, made: !there };
+  // With this flag, the windows start with a signed-in clerk and an open shift.
+  const settings = readJson(site);
+  if (settings.demo !== true) writeFileSync(site, `${JSON.stringify({ ...settings, demo: true }, null, 2)}\n`);
+  return { site, made: !existed };
 }
 
-/** The demo starts with a signed-in clerk and an open shift. The site file says that it is a demo. */
-function markAsDemo(file) {
-  const site = JSON.parse(readFileSync(file, 'utf8'));
-  if (site.demo !== true) writeFileSync(file, `${JSON.stringify({ ...site, demo: true }, null, 2)}\n`);
-}
-
-/** Asks the first kiosk of the demo site. Null if it refuses. */
-function ask(siteFile, ...command) {
-  const args = [path.join(ROOT, 'out', 'main', 'cli.js'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
+/**
+ * Sends a command to the first kiosk of the demo site.
+ * @param {string} siteFile @param {string[]} command
+ * @returns {Promise<unknown>} the response, or null if it is a refusal
+ */
+function sendCommand(siteFile, ...command) {
+  const args = [builtProgram('cli'), 'client', String(DEMO_KIOSKS[0]), '--site', siteFile, '--json', ...command];
   return new Promise((resolve) => {
     execFile(process.execPath, args, (error, stdout) => resolve(error === null ? JSON.parse(stdout) : null));
   });
 }
 
-/** The voting kiosks of the demo site, as the first one knows them; none before the founding. */
-export async function votersOf(siteFile) {
-  return (await ask(siteFile, 'status'))?.members ?? [];
+/** Returns the members of the demo site, as its first kiosk knows them; none before the bootstrap. @param {string} siteFile */
+export async function fetchMembers(siteFile) {
+  const status = /** @type {import('../../shared/commands/status').StatusResponse | null} */ (await sendCommand(siteFile, 'status'));
+  return status?.members ?? [];
 }
 
-/** Adds a new season if the sales of all events have ended. @returns whether it did */
+/** Adds a new season if the sales of all events have ended. @param {string} siteFile @returns whether it did */
 export async function renewSeason(siteFile) {
-  const shown = await ask(siteFile, 'show');
+  const shown = /** @type {import('../../shared/commands/show').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
   if (shown === null || shown.state.events.some(({ ended }) => !ended)) return false;
   for (const { id, name, starts, capacity, categories } of seasonFrom(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
-    await ask(siteFile, 'event', 'create', id, '--capacity', String(capacity), '--price', prices, '--starts', starts, '--name', name);
+    await sendCommand(
+      siteFile,
+      'event',
+      'create',
+      id,
+      '--capacity',
+      String(capacity),
+      '--price',
+      prices,
+      '--starts',
+      starts,
+      '--name',
+      name,
+    );
   }
   return true;
 }
@@ -100,7 +96,7 @@ export function resetDemo() {
  * Makes sure that only one `npm start` uses a demo folder. Returns a function that releases it. The lock of a dead process is taken
  * over.
  */
-export function holdDemo() {
+export function lockDemo() {
   const folder = demoFolder();
   mkdirSync(folder, { recursive: true });
   const file = path.join(folder, 'start.pid');
@@ -112,9 +108,9 @@ export function holdDemo() {
       linkSync(draft, file);
       return () => rmSync(file, { force: true });
     } catch (error) {
-      if (error.code !== 'EEXIST') throw error;
+      if (errorCode(error) !== 'EEXIST') throw error;
       const pid = Number(readFileSync(file, 'utf8'));
-      if (pid > 0 && pid !== process.pid && isAlive(pid) && isStart(pid)) {
+      if (pid > 0 && pid !== process.pid && isAlive(pid) && isStartScript(pid)) {
         throw new SetupError(
           `The demo site is running already (npm start, process ${pid}). Use its windows, or end it with Ctrl-C there first. If that process is another program, delete ${file}.`,
         );
@@ -127,8 +123,8 @@ export function holdDemo() {
   throw new SetupError(`another npm start has just begun; try again`);
 }
 
-/** Process ids are reused, so check that this is a start script. */
-function isStart(pid) {
+/** Process ids are reused, so check that this is a start script. @param {number} pid */
+function isStartScript(pid) {
   if (process.platform !== 'linux') return true;
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('start.mjs');
@@ -137,14 +133,16 @@ function isStart(pid) {
   }
 }
 
-/** The kiosks in the site file whose port is in use. */
+/** The kiosks in the site file whose port is in use. @param {string} siteFile @param {readonly number[]} kiosks */
 export async function busyKiosks(siteFile, kiosks) {
-  const site = JSON.parse(readFileSync(siteFile, 'utf8'));
+  /** @type {import('../../shared/domain/site').SiteFile} */
+  const site = readJson(siteFile);
   const busy = [];
   for (const { id, host, port } of site.kiosks) if (kiosks.includes(id) && !(await isFree(host, port))) busy.push({ id, host, port });
   return busy;
 }
 
+/** @param {string} host @param {number} port */
 function isFree(host, port) {
   return new Promise((resolve) => {
     const server = net.createServer();

@@ -1,16 +1,21 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { isRunning } from '../setup/processes.mjs';
 import { SetupError } from '../setup/report.mjs';
+
+/** @typedef {Awaited<ReturnType<typeof startDisplay>>} Display */
 
 const START_MS = 15_000;
 
 /**
  * The environment for windows that need a position. Programs can't set it on Wayland, so this prefers X.
  * @param {{ name: string } | null} display a virtual display; null for the user's own
+ * @returns {NodeJS.ProcessEnv}
  */
 export function windowEnvironment(display) {
   // Editors that are built on Electron pass this variable on. With it, Electron runs as plain Node and opens no window.
   const { ELECTRON_RUN_AS_NODE: _, ...inherited } = process.env;
+  /** @type {NodeJS.ProcessEnv} */
   const env = display === null ? inherited : { ...inherited, DISPLAY: display.name };
   return env.DISPLAY ? { ...env, XDG_SESSION_TYPE: 'x11' } : env;
 }
@@ -28,22 +33,23 @@ export async function startDisplay({ endsWithLastWindow = false, size = '1920x10
       detached: true,
     },
   );
+  const pipe = /** @type {import('node:net').Socket} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_MS);
   const failed = once(server, 'exit').then(() => {
     throw new SetupError('the virtual display (Xvfb) did not start');
   });
   failed.catch(() => undefined);
-  const [text] = await Promise.race([once(server.stdio[3], 'data'), failed]);
+  const [text] = await Promise.race([once(pipe, 'data'), failed]);
   clearTimeout(timer);
   return {
     name: `:${String(text).trim()}`,
     /** Lets this process end while the display is running. */
     unref: () => {
       server.unref();
-      server.stdio[3].unref();
+      pipe.unref();
     },
     stop: async () => {
-      if (server.exitCode !== null || server.signalCode !== null) return;
+      if (!isRunning(server)) return;
       const gone = once(server, 'exit');
       server.kill('SIGTERM');
       await gone;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { ROOT } from '../setup/paths.mjs';
-import { say } from '../setup/report.mjs';
+import { log } from '../setup/report.mjs';
 import { sandboxArguments } from './sandbox.mjs';
 
 /** How to run the unpacked app. */
@@ -12,7 +12,10 @@ export function electronCommand() {
   return { command, args: [...sandboxArguments(command), ROOT] };
 }
 
-/** The file with the current picture of a kiosk's window, if there is no real display. @param {string} siteFile */
+/**
+ * The file with the current picture of a kiosk's window, if there is no real display.
+ * @param {string} siteFile @param {number | string} kiosk
+ */
 export function pictureFile(siteFile, kiosk) {
   return path.join(path.dirname(siteFile), 'pictures', `kiosk-${kiosk}.png`);
 }
@@ -20,21 +23,22 @@ export function pictureFile(siteFile, kiosk) {
 /**
  * Passes on a kiosk's stderr without Chromium's harmless messages. If the kiosk dies without a message of its own, those are shown
  * too: they may say why, for example that the display doesn't answer.
- * @param {import('node:child_process').ChildProcess} child
+ * @param {import('node:events').EventEmitter & { stderr: import('node:stream').Readable }} child
  */
-export function passOn(child, prefix = '') {
-  const remarks = [];
-  let spoke = false;
+export function forwardErrors(child, prefix = '') {
+  /** @type {string[]} */
+  const noise = [];
+  let hasOwnOutput = false;
   createInterface({ input: child.stderr }).on('line', (line) => {
     if (line.trim() === '') return;
-    if (isNoise(line)) remarks.push(line);
+    if (isNoise(line)) noise.push(line);
     else {
-      spoke = true;
-      say(`${prefix}${line}`);
+      hasOwnOutput = true;
+      log(`${prefix}${line}`);
     }
   });
   child.once('close', (code) => {
-    if (code !== 0 && !spoke) for (const line of remarks) say(`${prefix}${line}`);
+    if (code !== 0 && !hasOwnOutput) for (const line of noise) log(`${prefix}${line}`);
   });
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { say } from '../setup/report.mjs';
+import { log } from '../setup/report.mjs';
 import { windowEnvironment } from './display.mjs';
 
 const PROBE_MS = 30_000;
@@ -15,7 +15,7 @@ let available;
 export function hasSandbox(electron) {
   if (available === undefined) {
     const reason = findObstacle(electron);
-    if (reason !== null) say(`Running without Chromium's sandbox, because ${reason}. An installed kiosk always uses it.`);
+    if (reason !== null) log(`Running without Chromium's sandbox, because ${reason}. An installed kiosk always uses it.`);
     available = reason === null;
   }
   return available;
@@ -26,10 +26,13 @@ export function sandboxArguments(electron) {
   return hasSandbox(electron) ? [] : ['--no-sandbox'];
 }
 
-/** Starts Electron once, because the answer depends on the kernel, on AppArmor's profile for this very file and on the SUID helper. */
+/**
+ * Starts Electron once, because the answer depends on the kernel, on AppArmor's profile for this very file and on the SUID helper.
+ * @param {string} electron
+ */
 function findObstacle(electron) {
   if (process.platform !== 'linux') return null;
-  if (process.getuid() === 0) return 'it does not work for root';
+  if (process.getuid?.() === 0) return 'it does not work for root';
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {
     // A failed start may leave a core dump.
     cwd: '/tmp',

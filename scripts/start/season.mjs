@@ -1,6 +1,8 @@
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '../setup/paths.mjs';
+import { ROOT, readJson } from '../setup/paths.mjs';
+
+/** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
 
 const EXAMPLE = path.join(ROOT, 'examples', 'ucsb-soccer', 'site.json');
 const MINUTE_MS = 60_000;
@@ -11,10 +13,11 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
  * @param {number} now ms since 1970
  */
 export function seasonFrom(now) {
-  const { timeZone, events } = JSON.parse(readFileSync(EXAMPLE, 'utf8'));
+  /** @type {{ timeZone: string, events: [DatedEvent, ...DatedEvent[]] }} */
+  const { timeZone, events } = readJson(EXAMPLE);
   const days = Math.ceil((now - Date.parse(events[0].starts)) / DAY_MS);
   return events.map((event) => {
-    const starts = moved(event.starts, days, timeZone);
+    const starts = addDays(event.starts, days, timeZone);
     return { ...event, id: `${starts.slice(0, 10)}-${event.id}`, starts };
   });
 }
@@ -23,15 +26,18 @@ export function seasonFrom(now) {
 export function seasonFile() {
   const file = path.join(ROOT, 'out', 'season.json');
   const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, JSON.stringify({ ...JSON.parse(readFileSync(EXAMPLE, 'utf8')), events: seasonFrom(Date.now()) }, null, 2));
+  writeFileSync(draft, JSON.stringify({ ...readJson(EXAMPLE), events: seasonFrom(Date.now()) }, null, 2));
   renameSync(draft, file);
   return file;
 }
 
-/** The same time of day some days later, also if the clocks change between. */
-function moved(starts, days, timeZone) {
+/**
+ * Returns the same local time some days later, even if the clocks change in between.
+ * @param {string} starts @param {number} days @param {string} timeZone
+ */
+function addDays(starts, days, timeZone) {
   const local = new Date(Date.parse(`${starts.slice(0, 19)}Z`) + days * DAY_MS).toISOString().slice(0, 19);
   const parts = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }).formatToParts(new Date(`${local}Z`));
-  const offset = parts.find(({ type }) => type === 'timeZoneName').value.slice(3) || '+00:00';
+  const offset = parts.find(({ type }) => type === 'timeZoneName')?.value.slice(3) || '+00:00';
   return `${local}${offset}`;
 }

@@ -1,20 +1,24 @@
 /**
  * Converts the runners' JSON reports to common counts.
- * @typedef {{ name: string, reason: string, file?: string }} Named file: the failed test's file, if known
+ * @typedef {{ name: string, reason: string, file?: string | undefined }} Named file: the failed test's file, if known
  * @typedef {{ passed: number, failed: Named[], flaky?: Named[], skipped: Named[] }} Counts
  */
 
 const NO_REASON = 'no reason given';
 
-/** The first line of a message, without terminal colours. */
+/** The first line of a message, without terminal colours. @param {string | undefined} message */
 function firstLine(message) {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the colours are what is to go.
   const plain = (message ?? '').replace(/\u001b\[[\d;]*m/g, '').trim();
-  return plain === '' ? NO_REASON : plain.split('\n')[0];
+  return plain.split('\n')[0] || NO_REASON;
 }
 
-/** @returns {Counts} */
-export function ofVitest(report) {
+/**
+ * @typedef {{ status: string, fullName: string, failureMessages?: string[], meta?: { skipReason?: string } }} VitestTest
+ * @param {{ testResults: { status: string, name: string, message?: string, assertionResults: VitestTest[] }[] }} report
+ */
+export function countVitest(report) {
+  /** @type {Counts} */
   const counts = { passed: 0, failed: [], skipped: [] };
   for (const file of report.testResults) {
     // A file that could not be loaded has no tests to count.
@@ -30,9 +34,16 @@ export function ofVitest(report) {
   return counts;
 }
 
-/** @returns {Counts} */
-export function ofPlaywright(report) {
+/**
+ * @typedef {{ message?: string }} PlaywrightError
+ * @typedef {{ status: string, projectName?: string, annotations?: { type: string, description?: string }[], results?: { error?: PlaywrightError }[] }} PlaywrightTest
+ * @typedef {{ suites?: Suite[], specs?: { title: string, file?: string, tests: PlaywrightTest[] }[] }} Suite
+ * @param {{ suites: Suite[], errors?: PlaywrightError[] }} report
+ */
+export function countPlaywright(report) {
+  /** @type {Counts} */
   const counts = { passed: 0, failed: [], skipped: [] };
+  /** @param {Suite} suite */
   const visit = (suite) => {
     for (const child of suite.suites ?? []) visit(child);
     for (const spec of suite.specs ?? []) {
@@ -53,8 +64,11 @@ export function ofPlaywright(report) {
   return counts;
 }
 
-/** Each run is a test. Faults that are not possible here count as skipped. @returns {Counts} */
-export function ofNemesis(report) {
+/**
+ * Each run is a test. Faults that are not possible here count as skipped.
+ * @param {{ ok: boolean, seed: number, report?: string, missing: string[] }[]} report
+ */
+export function countNemesis(report) {
   const missing = new Set(report.flatMap((run) => run.missing));
   return {
     passed: report.filter(({ ok }) => ok).length,
@@ -64,7 +78,7 @@ export function ofNemesis(report) {
 }
 
 /** Most failures that may be due to a slow machine. */
-const CHANCES = 2;
+const RETRIED_MAX = 2;
 
 /**
  * Whether the failed files may run again: only a few failures, all in known files, and none in a test with random seeds, where another
@@ -74,7 +88,7 @@ const CHANCES = 2;
 export function mayRunAgain({ failed }) {
   return (
     failed.length > 0 &&
-    failed.length <= CHANCES &&
+    failed.length <= RETRIED_MAX &&
     failed.every(({ name, reason, file }) => file !== undefined && !/\bseed\b/i.test(`${name} ${reason}`))
   );
 }
@@ -83,13 +97,13 @@ export function mayRunAgain({ failed }) {
  * Combines two runs. A test that failed and then passed is flaky. One that failed in the second run has failed.
  * @param {Counts} first @param {Counts} second of the failed tests' files @returns {Counts}
  */
-export function settle(first, second) {
+export function mergeRetry(first, second) {
   const still = new Set(second.failed.map(({ name }) => name));
   const flaky = first.failed.filter(({ name }) => !still.has(name));
   return { passed: first.passed, failed: second.failed, flaky, skipped: first.skipped };
 }
 
-/** @param {Counts[]} all @returns {Counts} */
+/** @param {Counts[]} all @returns {Required<Counts>} */
 export function sum(all) {
   return {
     passed: all.reduce((total, { passed }) => total + passed, 0),
