@@ -15,7 +15,7 @@ import { runtimeName } from './setup/runtime.mjs';
 import { lockDemo } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
-import { countNemesis, countPlaywright, countVitest, type Named, mayRunAgain, mergeRetry, sum } from './test/counts.mjs';
+import { countNemesis, countPlaywright, countVitest, mayRunAgain, mergeRetry, type Named, sum } from './test/counts.mjs';
 
 const scripts = import.meta.dirname;
 

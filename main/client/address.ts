@@ -7,10 +7,10 @@ import { writeDurably } from '../storage/files';
 /** Longest path of a local socket. The system silently cuts longer ones. */
 const PATH_BYTES_MAX = 100;
 const PRIVATE_FOLDER_MODE = 0o700;
-const MODE_OF_OTHERS = 0o077;
+const GROUP_AND_OTHERS_MODE = 0o077;
 const SOCKET = 'client.sock';
 /** This file has the socket's path if the socket is not in the data folder. */
-const NOTE = 'endpoint';
+const ADDRESS_FILE = 'endpoint';
 const HASH_DIGITS = 24;
 
 function hashFolder(folder: string): string {
@@ -36,13 +36,13 @@ export async function endpointAddress(data: string): Promise<string> {
       `the paths ${direct} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
     );
   await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER_MODE });
-  // Others can write to the parent folder, so this one could be theirs, or a link of theirs.
+  // Others can write to the parent folder, so this one could be theirs, or a symbolic link that they made.
   const found = await lstat(folder);
-  if (!found.isDirectory() || found.uid !== process.getuid?.() || (found.mode & MODE_OF_OTHERS) !== 0)
+  if (!found.isDirectory() || found.uid !== process.getuid?.() || (found.mode & GROUP_AND_OTHERS_MODE) !== 0)
     throw new Error(
       `the folder ${folder} is open to others or belongs to another user: remove it, or use a data folder with a shorter path`,
     );
-  await writeDurably(path.join(data, NOTE), `${file}\n`);
+  await writeDurably(path.join(data, ADDRESS_FILE), `${file}\n`);
   return file;
 }
 
@@ -50,7 +50,7 @@ export async function endpointAddress(data: string): Promise<string> {
 export async function findEndpoint(data: string): Promise<string> {
   if (process.platform === 'win32') return pipeName(data);
   const direct = path.join(data, SOCKET);
-  return fits(direct) ? direct : (await readFile(path.join(data, NOTE), 'utf8')).trim();
+  return fits(direct) ? direct : (await readFile(path.join(data, ADDRESS_FILE), 'utf8')).trim();
 }
 
 /** Windows ignores case in paths, so the name must not depend on it. */

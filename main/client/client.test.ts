@@ -9,7 +9,6 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import { HELP_TEXT } from '../../shared/commands/commandLine';
 import type { ShowResponse } from '../../shared/commands/show';
-import { bundle } from '../kiosk/testing/bundle';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
@@ -17,7 +16,6 @@ import { answersIn, ProgramClient, type ProgramRun } from './testing/program';
 import { FakeService, obliging, shown, sold } from './testing/service';
 
 let root: string;
-let program: string;
 let folder: string;
 let data: string;
 const clients: ProgramClient[] = [];
@@ -25,8 +23,6 @@ const closers: (() => Promise<unknown>)[] = [];
 
 beforeAll(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-client-'));
-  await bundle(path.join(root, 'bundle'));
-  program = path.join(root, 'bundle', 'cli.js');
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 beforeEach(async () => {
@@ -46,7 +42,7 @@ async function serve<S extends FakeService>(service: S): Promise<S> {
 }
 
 function start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): ProgramClient {
-  const client = new ProgramClient(program, args, environment);
+  const client = new ProgramClient(args, environment);
   clients.push(client);
   return client;
 }

@@ -1,33 +1,33 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import type { EndpointReply } from '../../shared/api/endpoint';
-import { type ChangingRequest, isChanging, type Request } from '../../shared/api/requests';
+import { isChanging, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { withTimeout } from '../../shared/timeout';
 import { LineReader } from './lines';
 
-/** Longest answer in bytes. `show` with 10,000 full entries stays far below it. */
+/** The longest response, in bytes. `show` with 10,000 full entries stays far below it. */
 const REPLY_LINE_MAX = 256 * 1024 * 1024;
 /** Added to the request's own timeout before the kiosk counts as not answering. */
 const GRACE_MS = 3_000;
-/** Timeout of a read. */
-const READ_PATIENCE_MS = 15_000;
-/** Timeout of connecting. A named pipe of Windows waits for its server. */
-const CONNECT_MS = 5_000;
+/** How long a request that changes nothing waits for its response. */
+const READ_TIMEOUT_MS = 15_000;
+/** Connecting needs a time limit, because on Windows a named pipe waits for its server. */
+const CONNECT_TIMEOUT_MS = 5_000;
 
-interface Waiting {
+interface PendingRequest {
   readonly request: Request;
   readonly resolve: (response: Response) => void;
   readonly onProgress: (progress: ProgressResponse) => void;
 }
 
-/** A client's connection to a kiosk's local socket. Requests may overlap. Each gets exactly one answer, even if the kiosk dies. */
+/** A client's connection to a kiosk's local socket. Requests may overlap. Each gets exactly one response, even if the kiosk dies. */
 export class Connection {
-  private readonly waiting = new Map<number, Waiting>();
+  private readonly pending = new Map<number, PendingRequest>();
   private seq = 0;
-  private lost = false;
+  private isClosed = false;
   private siteCurrency = NO_CURRENCY;
 
   private constructor(private readonly socket: net.Socket) {
@@ -41,7 +41,7 @@ export class Connection {
   static async open(address: string): Promise<Connection> {
     const socket = net.connect(address);
     try {
-      await withTimeout(once(socket, 'connect'), CONNECT_MS, 'connecting');
+      await withTimeout(once(socket, 'connect'), CONNECT_TIMEOUT_MS, 'connecting');
       return new Connection(socket);
     } catch (error) {
       socket.destroy();
@@ -49,22 +49,25 @@ export class Connection {
     }
   }
 
-  /** The currency of the amounts in all answers, from the first answer on. */
+  /** The currency of the amounts in responses. It is known once the first response has arrived. */
   get currency(): string {
     return this.siteCurrency;
   }
 
   get closed(): boolean {
-    return this.lost;
+    return this.isClosed;
   }
 
+  /** Sends a request. It never rejects: a timeout or a lost connection also yields a response, with the reason `timeout` or `unreachable`. */
   execute(request: Request, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     if (!this.socket.writable) return Promise.resolve(refusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
-    const response = new Promise<Response>((resolve) => this.waiting.set(seq, { request, resolve, onProgress }));
+    const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
     this.socket.write(`${JSON.stringify({ seq, request })}\n`);
-    withTimeout(response, patienceMs(request), request.op).catch(() => this.settle(seq, silent(request)));
+    withTimeout(response, responseTimeoutMs(request), request.op).catch(() =>
+      this.settle(seq, missingResponse(request, 'the kiosk does not answer')),
+    );
     return response;
   }
 
@@ -82,7 +85,7 @@ export class Connection {
       this.socket.destroy();
       return;
     }
-    if ('progress' in reply) this.waiting.get(reply.seq)?.onProgress(reply.progress);
+    if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
     else {
       this.siteCurrency = reply.currency ?? NO_CURRENCY;
       this.settle(reply.seq, reply.answer);
@@ -90,48 +93,38 @@ export class Connection {
   }
 
   private settle(seq: number, response: Response): void {
-    const waiting = this.waiting.get(seq);
-    if (waiting === undefined) return;
-    this.waiting.delete(seq);
-    waiting.resolve(response);
+    const pending = this.pending.get(seq);
+    if (pending === undefined) return;
+    this.pending.delete(seq);
+    pending.resolve(response);
   }
 
   private end(): void {
-    this.lost = true;
-    for (const [seq, { request }] of this.waiting) this.settle(seq, unanswered(request));
+    this.isClosed = true;
+    for (const [seq, { request }] of this.pending) this.settle(seq, responseOnClose(request));
   }
 }
 
-function patienceMs(request: Request): number {
-  if (!isChanging(request)) return READ_PATIENCE_MS;
-  const given = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : BUY_TIMEOUT_MS;
-  return (request.timeoutMs ?? given) + GRACE_MS;
+function responseTimeoutMs(request: Request): number {
+  if (!isChanging(request)) return READ_TIMEOUT_MS;
+  const defaultMs = request.op === 'add_kiosk' || request.op === 'change' ? CHANGE_TIMEOUT_MS : BUY_TIMEOUT_MS;
+  return (request.timeoutMs ?? defaultMs) + GRACE_MS;
 }
 
-/** The connection was lost before the answer. */
-function unanswered(request: Request): Response {
+/** Returns the response to a request whose connection was lost. For `exit` and `stop`, that is the expected outcome. */
+function responseOnClose(request: Request): Response {
   if (request.op === 'exit' || request.op === 'stop') return { ok: true, op: request.op };
-  return without(request, 'the kiosk ended before it answered');
+  return missingResponse(request, 'the kiosk ended before it answered');
 }
 
-/** The process exists but does not answer: it is paused or overloaded. */
-function silent(request: Request): Response {
-  return without(request, 'the kiosk does not answer');
+/** Stands in for a response that never came. If the request changes the state, its outcome is unknown. */
+function missingResponse(request: Request, cause: string): Response {
+  if (!isChanging(request)) return refusal(request, 'unreachable', cause);
+  const advice = `repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`;
+  return refusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 
-/** The answer for a request without one. If the request changes state, its outcome is unknown. */
-function without(request: Request, what: string): Response {
-  return isChanging(request) ? unknown(request, what) : refusal(request, 'unreachable', what);
-}
-
-function unknown(request: ChangingRequest, what: string): Response {
-  return refusal(
-    request,
-    'timeout',
-    `${what}: outcome unknown, the request may still complete; repeat it, here or at another kiosk, with --id ${request.id ?? 'ID'}`,
-  );
-}
-
-function refusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
+/** Returns a refusal that the client makes itself, because the kiosk did not respond. */
+export function refusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

@@ -13,12 +13,12 @@ import { LineReader } from './lines';
 const SOCKET_MODE = 0o600;
 /** Requests in flight per client. Above this, nothing more is read from it. */
 const IN_FLIGHT_MAX = 1_024;
-/** How long a closing endpoint waits for clients to read their last answers. */
+/** How long a closing endpoint waits for clients to read their last responses. */
 const CLOSE_MS = 1_000;
 
 export interface Endpoint {
   readonly address: string;
-  /** Accepts no more requests. Resolves when open ones are answered and all clients have disconnected. */
+  /** Accepts no more requests. Resolves when those in flight have their responses and all clients have disconnected. */
   close(): Promise<void>;
 }
 
@@ -68,20 +68,20 @@ class ClientLink {
   private finishing = false;
   private readonly lines = new LineReader(REQUEST_LINE_MAX, {
     onLine: (line) => void this.handle(line),
-    onTooLong: () => this.answer(0, badRequest(`a line has at most ${REQUEST_LINE_MAX} bytes`)),
+    onTooLong: () => this.respond(0, badRequest(`a line has at most ${REQUEST_LINE_MAX} bytes`)),
   });
 
   constructor(
     private readonly socket: net.Socket,
     private readonly service: KioskService,
   ) {
-    // The other clients continue.
+    // An error ends only this client's connection.
     socket.on('error', () => socket.destroy());
     socket.on('data', (chunk: Buffer) => this.lines.add(chunk));
-    socket.on('drain', () => this.regulate());
+    socket.on('drain', () => this.applyBackpressure());
   }
 
-  /** Answers open requests, then closes. */
+  /** Closes the connection once the requests in flight have their responses. */
   finish(): void {
     this.finishing = true;
     this.socket.pause();
@@ -99,47 +99,47 @@ class ClientLink {
     if (line.trim() === '' || this.finishing) return;
     const parsed = readRequest(line);
     if (!parsed.ok) {
-      this.answer(parsed.seq, parsed.answer);
+      this.respond(parsed.seq, parsed.response);
       return;
     }
     const { seq, request } = parsed.value;
     this.inFlight += 1;
-    this.regulate();
+    this.applyBackpressure();
     const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
-      // Progress is news: a client that does not keep up can do without.
+      // Progress is optional, so it is dropped for a client that does not keep up.
       if (!this.socket.writableNeedDrain) this.reply({ seq, progress });
     });
     this.inFlight -= 1;
-    this.answer(seq, response);
+    this.respond(seq, response);
     if (this.finishing && this.inFlight === 0) this.socket.destroySoon();
   }
 
-  private answer(seq: number, response: Response): void {
+  private respond(seq: number, response: Response): void {
     this.reply({ seq, currency: this.service.currency, answer: response });
   }
 
   private reply(reply: EndpointReply): void {
     if (!this.socket.writable) return;
     this.socket.write(`${JSON.stringify(reply)}\n`);
-    this.regulate();
+    this.applyBackpressure();
   }
 
-  /** Reads requests only as fast as the client reads answers. */
-  private regulate(): void {
+  /** Reads requests only as fast as the client reads responses. */
+  private applyBackpressure(): void {
     if (this.finishing || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
     else this.socket.resume();
   }
 }
 
 type ReadRequest =
-  { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly answer: Response };
+  { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly response: Response };
 
 function readRequest(line: string): ReadRequest {
   let value: unknown;
   try {
     value = JSON.parse(line);
   } catch {
-    return { ok: false, seq: 0, answer: badRequest('this line is not JSON') };
+    return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
   }
   const parsed = endpointRequestSchema.safeParse(value);
   if (parsed.success) return { ok: true, value: parsed.data };
@@ -148,7 +148,7 @@ function readRequest(line: string): ReadRequest {
   return {
     ok: false,
     seq: typeof seq === 'number' ? seq : 0,
-    answer: badRequest(parsed.error.issues.map(describeIssue).join('; '), op, id),
+    response: badRequest(parsed.error.issues.map(describeIssue).join('; '), op, id),
   };
 }
 

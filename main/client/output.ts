@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 
-/** Writes the answers of many commands to one stream without mixing them, at the stream's own speed. */
+/** Writes the responses of many commands to one stream without mixing them, at the stream's own speed. */
 export class Output {
   private turn: Promise<void> = Promise.resolve();
 
   constructor(private readonly stream: Writable) {}
 
-  /** Waits for its turn. Nobody else writes until the returned function is called. */
+  /** Waits for exclusive use of the stream. Nobody else writes until the returned function is called. */
   async claim(): Promise<() => void> {
     const before = this.turn;
     let release = (): void => {};
@@ -25,7 +25,7 @@ export class Output {
     if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');
   }
 
-  /** Writes one answer when it is its turn. */
+  /** Writes one response, after all earlier claims are released. */
   async print(line: string): Promise<void> {
     const release = await this.claim();
     try {

@@ -5,8 +5,8 @@ import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../sha
 /** Entries per page of `show`. Small pages let the kiosk sell between them. */
 const SHOW_PAGE = 250;
 
-type Ask = (request: ShowRequest) => Promise<Response>;
-/** A page of the log. `first` is the answer with the state. */
+type Execute = (request: ShowRequest) => Promise<Response>;
+/** A page of the log. `first` is the response with the state. */
 interface Page {
   readonly first: ShowResponse;
   readonly log: ShowResponse['log'];
@@ -19,22 +19,22 @@ interface Page {
  * applied entries don't change.
  * @returns the refusal that ended it early, or null
  */
-async function* pages(ask: Ask, request: ShowRequest): AsyncGenerator<Page, Refusal | null> {
-  const { from: asked, last, ...what } = request;
-  // The last N slots are counted from the state in the first answer.
-  const fromEnd = last !== undefined && asked === undefined;
-  const first = await page(ask, {
-    ...what,
-    ...(fromEnd ? {} : { from: asked ?? 1 }),
+async function* fetchPages(execute: Execute, request: ShowRequest): AsyncGenerator<Page, Refusal | null> {
+  const { from: requestedFrom, last, ...query } = request;
+  // The last N slots are counted from the state in the first response.
+  const fromEnd = last !== undefined && requestedFrom === undefined;
+  const first = await fetchPage(execute, {
+    ...query,
+    ...(fromEnd ? {} : { from: requestedFrom ?? 1 }),
     last: fromEnd ? 1 : Math.min(last ?? SHOW_PAGE, SHOW_PAGE),
   });
   if (!first.ok) return first;
   const { applied } = first.state;
-  const from = fromEnd ? Math.max(1, applied - last + 1) : (asked ?? 1);
+  const from = fromEnd ? Math.max(1, applied - last + 1) : (requestedFrom ?? 1);
   const end = Math.min(applied, last === undefined ? applied : from + last - 1);
   yield { first, end, log: fromEnd ? [] : upTo(first, end) };
   for (let next = fromEnd ? from : first.nextSlot; next !== undefined && next <= end; ) {
-    const response = await page(ask, { ...what, from: next, last: Math.min(SHOW_PAGE, end - next + 1), confirm: false });
+    const response = await fetchPage(execute, { ...query, from: next, last: Math.min(SHOW_PAGE, end - next + 1), confirm: false });
     if (!response.ok) return response;
     yield { first, end, log: upTo(response, end) };
     next = response.nextSlot;
@@ -42,22 +42,22 @@ async function* pages(ask: Ask, request: ShowRequest): AsyncGenerator<Page, Refu
   return null;
 }
 
-/** `show` as text, by default from the first slot. It is never in memory as a whole. */
+/** Yields the lines of `show`, page by page, so that the log is never in memory as a whole. By default it starts at the first slot. */
 export async function* showText(
-  ask: Ask,
+  execute: Execute,
   request: ShowRequest,
   kiosk: { readonly currency: string },
 ): AsyncGenerator<readonly string[], Refusal | null> {
-  const read = pages(ask, request);
+  const read = fetchPages(execute, request);
   let next = await read.next();
   if (!next.done) yield [...showLines({ ...next.value.first, log: [] }, kiosk.currency)];
   for (; !next.done; next = await read.next()) yield next.value.log.map((entry) => entryLine(entry, kiosk.currency));
   return next.value;
 }
 
-/** `show` as one answer, by default with the newest 10,000 slots. */
-export async function showWhole(ask: Ask, request: ShowRequest): Promise<ShowResponse | Refusal> {
-  const read = pages(ask, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
+/** Returns `show` as one response. By default it has the newest 10,000 slots. */
+export async function showWhole(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
+  const read = fetchPages(execute, { ...request, last: request.last ?? SHOW_ENTRIES_MAX });
   const log: ShowResponse['log'][number][] = [];
   let next = await read.next();
   let last: Page | null = null;
@@ -70,8 +70,8 @@ export async function showWhole(ask: Ask, request: ShowRequest): Promise<ShowRes
   return { ...first, log, ...(last.end < first.state.applied ? { nextSlot: last.end + 1 } : {}) };
 }
 
-async function page(ask: Ask, request: ShowRequest): Promise<ShowResponse | Refusal> {
-  const response = await ask(request);
+async function fetchPage(execute: Execute, request: ShowRequest): Promise<ShowResponse | Refusal> {
+  const response = await execute(request);
   if (!response.ok || response.op === 'show') return response;
   return { ok: false, op: 'show', reason: 'unreachable', message: `the kiosk answered ${response.op} to show: is it another version?` };
 }

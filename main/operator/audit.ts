@@ -5,11 +5,11 @@ import { toEnglish } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
 import { loadDroppedPublicKeys, loadTicketPublicKeys } from '../site/ticketKeys';
 import { isSignedBy } from './exportFile';
-import { entryText, type Finding, Proof, type Totals } from './proof';
+import { type Finding, formatEntry, HistoryVerifier, type Totals } from './historyVerifier';
 import type { Source, SourceEnd } from './source';
 
 /** The result for one history. */
-export interface Audited {
+export interface AuditResult {
   readonly source: string;
   readonly totals: Totals;
   /** How many of the sales in the totals were made offline and are not in the log yet. */
@@ -25,7 +25,7 @@ export interface Audited {
   readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
 }
 
-export function isVerified({ finding, problems }: Pick<Audited, 'finding' | 'problems'>): boolean {
+export function isVerified({ finding, problems }: Pick<AuditResult, 'finding' | 'problems'>): boolean {
   return finding === null && problems.length === 0;
 }
 
@@ -44,33 +44,33 @@ export async function loadAuditedSite(siteFile: string, uid: string): Promise<Au
   return { uid, publicKeys: keys.ok ? keys.value : null, droppedKeys: await loadDroppedPublicKeys(folder) };
 }
 
-/** Reads the histories in parallel, slot by slot. */
-export async function audit(sources: readonly Source[], site: AuditedSite | null): Promise<readonly Audited[]> {
-  const readers = sources.map((source) => new Reader(source, site));
+/** Verifies histories and compares them, slot by slot. Returns one result for each. @param site null to skip the checks that need it */
+export async function audit(sources: readonly Source[], site: AuditedSite | null): Promise<readonly AuditResult[]> {
+  const readers = sources.map((source) => new HistoryReader(source, site));
   for (let slot = 1; readers.some((reader) => reader.reading); slot += 1) {
     for (const reader of readers) await reader.step(slot);
-    const standing = readers.filter((reader) => reader.current !== undefined);
-    if (standing.every(({ current }) => current!.hash === standing[0]!.current!.hash)) continue;
-    // Compare all of them before marking one.
-    const here = standing.map(({ name, current, currency }) => ({ name, hash: current!.hash, entry: entryText(current, currency) }));
-    standing.forEach((reader, index) => {
-      const own = here[index]!;
-      const other = here.find(({ hash }) => hash !== own.hash)!;
-      reader.part(own.entry, other, slot);
+    const compared = readers.filter((reader) => reader.current !== undefined);
+    if (compared.every(({ current }) => current!.hash === compared[0]!.current!.hash)) continue;
+    // Marking a reader clears its current entry, so all entries are described first.
+    const entries = compared.map(({ name, current, currency }) => ({ name, hash: current!.hash, entry: formatEntry(current, currency) }));
+    compared.forEach((reader, index) => {
+      const own = entries[index]!;
+      const other = entries.find(({ hash }) => hash !== own.hash)!;
+      reader.markDivergence(own.entry, other, slot);
     });
   }
-  const furthest = readers.reduce((one, other) => (other.slots > one.slots ? other : one));
-  return readers.map((reader) => reader.result(furthest));
+  const longest = readers.reduce((one, other) => (other.slots > one.slots ? other : one));
+  return readers.map((reader) => reader.result(longest));
 }
 
-/** One history while it is checked. */
-class Reader {
+/** Reads and verifies one history, one slot per `step`. */
+class HistoryReader {
   /** The entry of the current slot. Undefined after the end, and once it differs from another history. */
   current: { readonly hash: unknown } | undefined;
   reading = true;
-  private readonly proof = new Proof();
+  private readonly verifier = new HistoryVerifier();
   private finding: Finding | null = null;
-  private signature: Audited['signature'];
+  private signature: AuditResult['signature'];
   private offline = 0;
   private readonly notes: string[] = [];
   private readonly problems: string[] = [];
@@ -85,7 +85,7 @@ class Reader {
   }
 
   get currency(): string {
-    return this.proof.currency;
+    return this.verifier.currency;
   }
 
   get name(): string {
@@ -93,15 +93,15 @@ class Reader {
   }
 
   get slots(): number {
-    return this.proof.slots;
+    return this.verifier.slots;
   }
 
-  /** @param furthest the longest history */
-  result(furthest: Reader): Audited {
-    const { proof, offline, notes, finding, problems, signature } = this;
-    const slots = furthest.slots - this.slots;
-    const behind = finding !== null || slots === 0 ? null : { source: furthest.name, slots };
-    return { source: this.name, totals: proof.totals, offline, notes, finding, problems, behind, signature };
+  /** @param longest the longest of the histories */
+  result(longest: HistoryReader): AuditResult {
+    const { verifier, offline, notes, finding, problems, signature } = this;
+    const slots = longest.slots - this.slots;
+    const behind = finding !== null || slots === 0 ? null : { source: longest.name, slots };
+    return { source: this.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature };
   }
 
   async step(slot: number): Promise<void> {
@@ -113,7 +113,7 @@ class Reader {
       this.end(next.value);
       return;
     }
-    const finding = this.proof.take(next.value);
+    const finding = this.verifier.verify(next.value);
     if (finding !== null) {
       this.finding ??= finding;
       this.reading = false;
@@ -131,7 +131,7 @@ class Reader {
   }
 
   /** Two valid histories differ, so one was rewritten. The rest is still read, for its totals and signature. */
-  part(entry: string, other: { readonly name: string; readonly entry: string }, slot: number): void {
+  markDivergence(entry: string, other: { readonly name: string; readonly entry: string }, slot: number): void {
     const what = `it differs here from ${other.name}, which has: ${other.entry}. One of the two was rewritten, with new hashes: compare them with a third one, or with a signed backup`;
     this.finding = { slot, what, entry };
     this.current = undefined;
@@ -142,12 +142,12 @@ class Reader {
       this.problems.push(end.what);
       return;
     }
-    const { added, notes } = this.proof.addOffline(end.offline);
+    const { added, notes } = this.verifier.addOffline(end.offline);
     this.offline = added;
     this.notes.push(...notes.map((note) => toEnglish(describeNote(note))));
-    for (const kiosk of this.proof.borrowers)
+    for (const kiosk of this.verifier.reserveHolders)
       if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
-    const { totals } = this.proof;
+    const { totals } = this.verifier;
     for (const { id, capacity, sold, remaining } of totals.events)
       if (sold + remaining > capacity) this.problems.push(`${id}: ${sold} sold and ${remaining} left are more than ${capacity}`);
     if (totals.slots === 0) this.problems.push('it has no entries');
@@ -178,7 +178,7 @@ class Reader {
   }
 }
 
-const SIGNED: Readonly<Record<Audited['signature'], string>> = {
+const SIGNED: Readonly<Record<AuditResult['signature'], string>> = {
   checked: '; signed by the site',
   checked_old: '; signed by the site with a key that was dropped since: valid unless that key was stolen',
   not_checked: '',
@@ -186,7 +186,7 @@ const SIGNED: Readonly<Record<Audited['signature'], string>> = {
 };
 
 /** Formats the result as lines of text, without a line end after the last. */
-export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature }: Audited): string {
+export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature }: AuditResult): string {
   const lines = [source];
   lines.push(
     totals.slots === 0

@@ -9,7 +9,7 @@ import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserve
 import type { AppliedEntry } from '../log/appliedEntry';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
-import { Proof } from './proof';
+import { HistoryVerifier } from './historyVerifier';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 
 /**
@@ -56,7 +56,7 @@ export type ExportEnd =
 /** A history that is wrong or incomplete, so that no backup is written. */
 export class HistoryError extends Error {}
 
-function signedText(uid: string, { slots, hash, digest }: Omit<ExportTail, 'signature'>): Buffer {
+function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 'signature'>): Buffer {
   return Buffer.from(`${CONTEXT}\0${uid}\0${slots}\0${hash}\0${digest}`);
 }
 
@@ -64,7 +64,7 @@ function signedText(uid: string, { slots, hash, digest }: Omit<ExportTail, 'sign
  * Writes a complete backup or none. The entries are verified on the way.
  * @param code encrypts it; null for no encryption
  * @param offline the kiosk's offline sales. Only those that the entries lack are written
- * @returns the last line and the number of offline sales written, or why not
+ * @returns the last line and the number of offline sales written, or the reason why nothing was written
  */
 export async function writeExport(
   file: string,
@@ -75,7 +75,7 @@ export async function writeExport(
   offline: readonly ReserveSale[] = [],
 ): Promise<{ readonly ok: true; readonly tail: ExportTail; readonly offline: number } | { readonly ok: false; readonly message: string }> {
   const digest = createHash('sha256');
-  const proof = new Proof();
+  const verifier = new HistoryVerifier();
   let tail: ExportTail | null = null;
   const line = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
@@ -85,28 +85,28 @@ export async function writeExport(
   async function* lines(): AsyncGenerator<string> {
     yield line({ export: 'quorum-kiosk', format: offline.length > 0 ? FORMAT : FORMAT_WITHOUT_OFFLINE, ...head });
     for await (const entry of entries) {
-      const finding = proof.take(entry);
+      const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
       yield line(entry);
     }
-    const { slots, hash } = proof.totals;
+    const { slots, hash } = verifier.totals;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
-    for (const sale of proof.unreported(offline)) yield line({ offline: sale });
+    for (const sale of verifier.unreported(offline)) yield line({ offline: sale });
     const unsigned = { slots, hash, digest: digest.digest('hex') };
-    const signature = key === null ? null : sign(null, signedText(head.uid, unsigned), key).toString('base64');
+    const signature = key === null ? null : sign(null, signedMessage(head.uid, unsigned), key).toString('base64');
     tail = { ...unsigned, signature };
     yield `${JSON.stringify(tail)}\n`;
   }
   const stages = code === null ? [createGzip()] : [createGzip(), await sealing(code)];
-  const packed = stages.at(-1)!;
+  const compressed = stages.at(-1)!;
   // An error of any stage reaches the reader of the last one.
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
   try {
     await ignoreFileInGit(file);
-    await writeDurably(file, packed);
-    return { ok: true, tail: tail!, offline: proof.unreported(offline).length };
+    await writeDurably(file, compressed);
+    return { ok: true, tail: tail!, offline: verifier.unreported(offline).length };
   } catch (error) {
-    packed.destroy();
+    compressed.destroy();
     if (error instanceof HistoryError) return { ok: false, message: error.message };
     throw error;
   }
@@ -115,7 +115,7 @@ export async function writeExport(
 /** Reports whether a backup may take a file's place: the file is missing, empty, or begins like a backup. @throws the system's error */
 export async function mayReplace(file: string): Promise<boolean> {
   if (!(await fileSize(file)) || (await isSealed(file))) return true;
-  const lines = linesOf(createReadStream(file));
+  const lines = readLines(createReadStream(file));
   const first = await lines.next().catch(() => null);
   await lines.return(undefined);
   return first?.done === false && headSchema.safeParse(parse(first.value)).success;
@@ -129,33 +129,33 @@ export interface OpenExport {
 
 /** @param code decrypts it @returns a message if the file is not a backup of this version */
 export async function openExport(file: string, code: string | null): Promise<OpenExport | string> {
-  const none = `${file} is not a backup of a site`;
+  const notABackup = `${file} is not a backup of a site`;
   const sealed = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
-  if (sealed instanceof Error) return `${none} (${sealed.code ?? sealed.message})`;
+  if (sealed instanceof Error) return `${notABackup} (${sealed.code ?? sealed.message})`;
   if (sealed && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
-  const lines = linesOf(sealed && code !== null ? Readable.from(unsealed(file, code)) : createReadStream(file));
+  const lines = readLines(sealed && code !== null ? Readable.from(unsealed(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const first = await lines.next().catch((error: NodeJS.ErrnoException) => error);
   if (first instanceof SealError) return first.message;
-  if (first instanceof Error) return `${none} (${first.code ?? first.message})`;
-  if (first.done) return none;
+  if (first instanceof Error) return `${notABackup} (${first.code ?? first.message})`;
+  if (first.done) return notABackup;
   const head = headSchema.safeParse(parse(first.value));
-  if (!head.success) return none;
+  if (!head.success) return notABackup;
   if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
   digest.update(`${first.value}\n`);
   async function* entries(): AsyncGenerator<unknown, ExportEnd> {
     const offline: ReserveSale[] = [];
     // The last line is not an entry, so each line waits until another one follows.
-    let held: string | null = null;
+    let previous: string | null = null;
     try {
       for await (const line of lines) {
-        if (held !== null) {
-          digest.update(`${held}\n`);
-          const sale = held.startsWith('{"offline":') ? offlineSchema.safeParse(parse(held)).data?.offline : undefined;
-          if (sale === undefined) yield parse(held);
+        if (previous !== null) {
+          digest.update(`${previous}\n`);
+          const sale = previous.startsWith('{"offline":') ? offlineSchema.safeParse(parse(previous)).data?.offline : undefined;
+          if (sale === undefined) yield parse(previous);
           else offline.push(sale);
         }
-        held = line;
+        previous = line;
       }
     } catch (error) {
       return {
@@ -163,7 +163,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
         what: `the file is cut short or damaged (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`,
       };
     }
-    const tail = tailSchema.safeParse(held === null ? null : parse(held));
+    const tail = tailSchema.safeParse(previous === null ? null : parse(previous));
     if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', tail: tail.data, offline };
@@ -173,14 +173,14 @@ export async function openExport(file: string, code: string | null): Promise<Ope
 
 /** Whether the backup is signed with one of these keys. */
 export function isSignedBy(uid: string, { signature, ...unsigned }: ExportTail, publicKeys: readonly KeyObject[]): boolean {
-  return signature !== null && publicKeys.some((key) => verify(null, signedText(uid, unsigned), key, Buffer.from(signature, 'base64')));
+  return signature !== null && publicKeys.some((key) => verify(null, signedMessage(uid, unsigned), key, Buffer.from(signature, 'base64')));
 }
 
 /** Reads the lines of a compressed file as a stream. @throws the system's or zlib's error */
-async function* linesOf(packed: Readable): AsyncGenerator<string> {
+async function* readLines(compressed: Readable): AsyncGenerator<string> {
   const text = createGunzip();
   // The loop below throws an error of an earlier stage.
-  void pipeline(packed, text).catch(() => undefined);
+  void pipeline(compressed, text).catch(() => undefined);
   text.setEncoding('utf8');
   let rest = '';
   for await (const chunk of text) {

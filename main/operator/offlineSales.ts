@@ -8,7 +8,7 @@ import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { Ledger, Tickets } from '../tickets';
 
 /**
- * Reads all offline sales of a site from a data folder, reported or not, with their newest print marks. Ledgers that were set aside count
+ * Reads all offline sales of a site from a data folder, reported or not, with their newest print marks. Ledgers in quarantine count
  * as far as they are intact. It changes nothing, and the kiosk may be running.
  * @returns a message if the current ledger is damaged, or if any ledger can't be read
  */
@@ -16,8 +16,8 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
   const emptyLog = new Tickets();
   const sales = new Map<string, ReserveSale>();
   try {
-    const aside = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
-    for (const folder of [...aside.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
+    const quarantined = (await readdir(path.join(data, QUARANTINE_FOLDER)).catch(nullIfMissing)) ?? [];
+    for (const folder of [...quarantined.map((name) => path.join(data, QUARANTINE_FOLDER, name)), data]) {
       const file = path.join(folder, LEDGER);
       const { records = [], tail } = (await readLedger(file).catch(nullIfMissing)) ?? {};
       if (tail === 'damaged' && folder === data)

@@ -8,7 +8,7 @@ import { type Result, refused } from '../site/load';
 import { ownCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
-import { type Audited, audit, formatReport, isVerified, loadAuditedSite } from './audit';
+import { type AuditResult, audit, formatReport, isVerified, loadAuditedSite } from './audit';
 import type { KioskLocation } from './location';
 import { planImports } from './offlineSales';
 import { openSource, type SourceEnd } from './source';
@@ -41,7 +41,7 @@ interface Generation {
 export async function restore(
   { siteFile, site, spec, data }: KioskLocation,
   { backup, code, soldUpTo, nothingSince }: RestoreOptions,
-): Promise<Result<Generation & Pick<Audited, 'offline' | 'notes'>>> {
+): Promise<Result<Generation & Pick<AuditResult, 'offline' | 'notes'>>> {
   if ((await readdir(data).catch(() => [])).some((name) => !NOT_DATA.includes(name)))
     return refused(`${data} already has data: move that folder away (it may still be needed), or give another one with --data DIR`);
   const source = await openSource(backup, code);
@@ -72,7 +72,7 @@ export async function restore(
 }
 
 /** Checks that the operator has accounted for every event that has tickets left. @returns what is missing or wrong, or null */
-function checkSoldUpTo({ totals }: Audited, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
+function checkSoldUpTo({ totals }: AuditResult, soldUpTo: ReadonlyMap<string, number>, nothingSince: boolean): string | null {
   const unknown = [...soldUpTo.keys()].find((event) => !totals.events.some(({ id }) => id === event));
   if (unknown !== undefined)
     return `there is no event "${unknown}" in the backup; its events are ${totals.events.map(({ id }) => id).join(', ')}`;

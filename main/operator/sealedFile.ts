@@ -31,10 +31,10 @@ const NONCE_BYTES = 12;
 /** Why an encrypted file can't be read. */
 export class SealError extends Error {}
 
-function deriveNonce(place: number, last: boolean): Buffer {
+function deriveNonce(index: number, last: boolean): Buffer {
   const nonce = Buffer.alloc(NONCE_BYTES);
   nonce.writeUInt8(last ? 1 : 0, 0);
-  nonce.writeBigUInt64BE(BigInt(place), NONCE_BYTES - 8);
+  nonce.writeBigUInt64BE(BigInt(index), NONCE_BYTES - 8);
   return nonce;
 }
 
@@ -43,25 +43,25 @@ export async function sealing(code: string): Promise<Transform> {
   const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: COST, salt: randomBytes(SALT_BYTES).toString('hex') };
   const line = `${JSON.stringify(head)}\n`;
   const key = await deriveKey(code, head.salt, head.cost);
-  let held = Buffer.alloc(0);
-  let place = 0;
+  let buffered = Buffer.alloc(0);
+  let index = 0;
   const sealed = (piece: Buffer, last: boolean): Buffer => {
-    const cipher = createCipheriv(CIPHER, key, deriveNonce(place, last)).setAAD(Buffer.from(line));
-    place += 1;
+    const cipher = createCipheriv(CIPHER, key, deriveNonce(index, last)).setAAD(Buffer.from(line));
+    index += 1;
     return Buffer.concat([cipher.update(piece), cipher.final(), cipher.getAuthTag()]);
   };
   const transform = new Transform({
     transform(chunk: Buffer, _encoding, done: TransformCallback) {
-      held = Buffer.concat([held, chunk]);
+      buffered = Buffer.concat([buffered, chunk]);
       // Keep a full piece back: it may be the last.
-      while (held.length > PIECE_BYTES) {
-        this.push(sealed(held.subarray(0, PIECE_BYTES), false));
-        held = held.subarray(PIECE_BYTES);
+      while (buffered.length > PIECE_BYTES) {
+        this.push(sealed(buffered.subarray(0, PIECE_BYTES), false));
+        buffered = buffered.subarray(PIECE_BYTES);
       }
       done();
     },
     flush(done: TransformCallback) {
-      done(null, sealed(held, true));
+      done(null, sealed(buffered, true));
     },
   });
   transform.push(line);
@@ -83,17 +83,17 @@ export async function isSealed(file: string): Promise<boolean> {
 export async function* unsealed(file: string, code: string): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
   let line = '';
-  let held = Buffer.alloc(0);
-  let place = 0;
+  let buffered = Buffer.alloc(0);
+  let index = 0;
   const piece = (sealed: Buffer, last: boolean): Buffer => {
     const end = sealed.length - TAG_BYTES;
     if (key === null || end < 0) throw new SealError(`${file} is cut short`);
-    const first = place === 0;
+    const first = index === 0;
     try {
-      const decipher = createDecipheriv(CIPHER, key, deriveNonce(place, last), { authTagLength: TAG_BYTES })
+      const decipher = createDecipheriv(CIPHER, key, deriveNonce(index, last), { authTagLength: TAG_BYTES })
         .setAAD(Buffer.from(line))
         .setAuthTag(sealed.subarray(end));
-      place += 1;
+      index += 1;
       return Buffer.concat([decipher.update(sealed.subarray(0, end)), decipher.final()]);
     } catch {
       throw new SealError(
@@ -104,22 +104,22 @@ export async function* unsealed(file: string, code: string): AsyncGenerator<Buff
     }
   };
   for await (const chunk of createReadStream(file)) {
-    held = Buffer.concat([held, chunk as Buffer]);
+    buffered = Buffer.concat([buffered, chunk as Buffer]);
     if (key === null) {
-      const end = held.indexOf('\n') + 1;
-      if (end === 0 && held.length < HEAD_MAX_BYTES) continue;
-      line = held.toString('latin1', 0, end);
+      const end = buffered.indexOf('\n') + 1;
+      if (end === 0 && buffered.length < HEAD_MAX_BYTES) continue;
+      line = buffered.toString('latin1', 0, end);
       const head = readHead(line);
       if (head === null) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
       key = await deriveKey(code, head.salt, head.cost);
-      held = held.subarray(end);
+      buffered = buffered.subarray(end);
     }
-    while (held.length > PIECE_BYTES + TAG_BYTES) {
-      yield piece(held.subarray(0, PIECE_BYTES + TAG_BYTES), false);
-      held = held.subarray(PIECE_BYTES + TAG_BYTES);
+    while (buffered.length > PIECE_BYTES + TAG_BYTES) {
+      yield piece(buffered.subarray(0, PIECE_BYTES + TAG_BYTES), false);
+      buffered = buffered.subarray(PIECE_BYTES + TAG_BYTES);
     }
   }
-  yield piece(held, true);
+  yield piece(buffered, true);
 }
 
 function readHead(line: string): Head | null {
@@ -146,7 +146,7 @@ export async function readCodeFile(file: string, sealing: boolean): Promise<Resu
   return { ok: true, value: code };
 }
 
-/** Writes a new code to a new file that only its owner can read. @returns null, or why not */
+/** Writes a new code to a new file that only its owner can read. @returns null, or the reason why it was not written */
 export async function writeCodeFile(file: string): Promise<string | null> {
   try {
     if ((await fileSize(file)) === null) await ignoreFileInGit(file);

@@ -8,31 +8,31 @@ const BYTE_BITS = 8;
 
 export function toBase32(bytes: Uint8Array): string {
   let text = '';
-  let held = 0;
+  let buffer = 0;
   let bits = 0;
   for (const byte of bytes) {
-    held = (held << BYTE_BITS) | byte;
+    buffer = (buffer << BYTE_BITS) | byte;
     bits += BYTE_BITS;
-    for (; bits >= BITS; bits -= BITS) text += DIGITS[(held >> (bits - BITS)) & 31];
-    held &= (1 << bits) - 1;
+    for (; bits >= BITS; bits -= BITS) text += DIGITS[(buffer >> (bits - BITS)) & 31];
+    buffer &= (1 << bits) - 1;
   }
-  return bits === 0 ? text : text + DIGITS[(held << (BITS - bits)) & 31];
+  return bits === 0 ? text : text + DIGITS[(buffer << (BITS - bits)) & 31];
 }
 
-/** Null if the text is invalid. Each value has exactly one spelling: unused bits must be 0. */
+/** Decodes base 32, or returns null if the text is invalid. Each value has exactly one spelling: unused bits must be 0. */
 export function fromBase32(text: string): Uint8Array | null {
   const bytes: number[] = [];
-  let held = 0;
+  let buffer = 0;
   let bits = 0;
   for (const letter of text.toUpperCase()) {
     const digit = DIGITS.indexOf(letter === 'O' ? '0' : letter === 'I' || letter === 'L' ? '1' : letter);
     if (digit < 0) return null;
-    held = (held << BITS) | digit;
+    buffer = (buffer << BITS) | digit;
     bits += BITS;
     if (bits < BYTE_BITS) continue;
     bits -= BYTE_BITS;
-    bytes.push(held >> bits);
-    held &= (1 << bits) - 1;
+    bytes.push(buffer >> bits);
+    buffer &= (1 << bits) - 1;
   }
-  return bits >= BITS || held !== 0 ? null : Uint8Array.from(bytes);
+  return bits >= BITS || buffer !== 0 ? null : Uint8Array.from(bytes);
 }

@@ -1,5 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { builtProgram } from '../../../scripts/setup/paths.mjs';
 import type { Response } from '../../../shared/api/responses';
 
 export type LinedResponse = Response & { readonly line: number };
@@ -10,15 +11,15 @@ export interface ProgramRun {
   readonly stderr: string;
 }
 
-/** A client process. The test writes its input and reads its output line by line. */
+/** A process of the built client. The test writes its input and reads its output line by line. */
 export class ProgramClient {
   private stdout = '';
   private stderr = '';
   private readonly child: ChildProcessWithoutNullStreams;
   private readonly closed: Promise<unknown[]>;
 
-  constructor(program: string, args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
-    this.child = spawn(process.execPath, [program, 'client', ...args], {
+  constructor(args: readonly string[], environment: Readonly<Record<string, string>> = {}) {
+    this.child = spawn(process.execPath, [builtProgram('cli'), 'client', ...args], {
       env: { ...process.env, INIT_CWD: process.cwd(), ...environment },
     });
     this.closed = once(this.child, 'close');
@@ -52,7 +53,7 @@ export class ProgramClient {
   }
 }
 
-/** The answers on standard output. Every line has to be one. */
+/** The responses on standard output. Every line has to be one. */
 export function answersIn({ stdout }: { readonly stdout: string }): LinedResponse[] {
   return stdout
     .split('\n')

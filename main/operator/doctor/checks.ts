@@ -32,7 +32,7 @@ export function bad(name: string, what: string, remedy: string | null = null): C
   return { name, state: 'bad', what, remedy };
 }
 
-const NODE_LEAST = [20, 18] as const;
+const NODE_MINIMUM = [20, 18] as const;
 const OTHERS = 0o077;
 const MIB = 1024 * 1024;
 /** A season with a million sales needs about 500 MiB at each kiosk. */
@@ -47,10 +47,10 @@ const SYNC_BAD_MS = 300;
 
 export function checkRuntime(version: string): Check {
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  const right = major > NODE_LEAST[0] || (major === NODE_LEAST[0] && minor >= NODE_LEAST[1]);
-  return right
+  const isRecent = major > NODE_MINIMUM[0] || (major === NODE_MINIMUM[0] && minor >= NODE_MINIMUM[1]);
+  return isRecent
     ? good('runtime', `Node ${version}`)
-    : bad('runtime', `Node ${version} is too old`, `install Node ${NODE_LEAST.join('.')} or later`);
+    : bad('runtime', `Node ${version} is too old`, `install Node ${NODE_MINIMUM.join('.')} or later`);
 }
 
 export async function checkCertificate(
@@ -126,7 +126,7 @@ export async function checkLedger(data: string, uid: string): Promise<Check | nu
 }
 
 export async function checkSpace(data: string): Promise<Check> {
-  const { bavail, bsize } = await statfs(await nearest(data));
+  const { bavail, bsize } = await statfs(await findExistingFolder(data));
   const free = bavail * bsize;
   const what = `${Math.round(free / MIB)} MiB free`;
   const remedy = 'free some space on the disk of the data folder, or move the folder to a larger one while the kiosk is stopped';
@@ -136,7 +136,7 @@ export async function checkSpace(data: string): Promise<Check> {
 
 /** Measures synced writes like those of a vote, next to the data folder. */
 export async function checkSpeed(data: string): Promise<Check> {
-  const folder = await nearest(data);
+  const folder = await findExistingFolder(data);
   const probe = path.join(folder, `.doctor-${process.pid}`);
   const times: number[] = [];
   try {
@@ -171,7 +171,7 @@ export async function checkSpeed(data: string): Promise<Check> {
 }
 
 /** The folder, or its nearest parent that exists. */
-async function nearest(folder: string): Promise<string> {
+async function findExistingFolder(folder: string): Promise<string> {
   for (let at = folder; ; at = path.dirname(at)) {
     const found = await stat(at).catch(() => null);
     if (found?.isDirectory() || at === path.dirname(at)) return at;

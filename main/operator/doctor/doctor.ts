@@ -7,7 +7,7 @@ import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
 
-/** Runs all checks that are possible. */
+/** Runs all checks that are possible, and changes nothing. @param givenData the data folder; null for the default one */
 export async function examine(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
@@ -26,14 +26,14 @@ export async function examine(kiosk: number, siteFile: string, givenData: string
   checks.push(await checkPort(site.value, self.value, bundle.ok ? bundle.value : null, status !== null));
   const linked = status?.connected ?? [];
   const address = await checkAddress(site.value, self.value);
-  // The kiosk has found the others anyway.
+  // A wrong address is only a warning if the kiosk is linked with others in spite of it.
   checks.push(address.state === 'bad' && linked.length > 0 ? { ...address, state: 'warning' } : address);
   if (bundle.ok) {
     const others = site.value.kiosks.filter(({ id }) => id !== kiosk);
     const found = await Promise.all(others.map((peer) => checkPeer(site.value, peer, bundle.value)));
     for (const [index, { id }] of others.entries()) {
       const [first, ...more] = found[index]!;
-      // One of the two kiosks can make the link alone.
+      // A link needs only one of the two kiosks to reach the other.
       const isLinked = first!.state !== 'good' && linked.includes(id);
       checks.push(isLinked ? good(first!.name, 'linked, though it can not be called from here') : first!, ...more);
     }

@@ -2,7 +2,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { type Check, good, warning } from './checks';
 
-/** Most characters to check: each takes one call. A script without a font shows in the first few. */
+/** At most this many characters are checked, because each starts a process. A missing script shows in the first few. */
 const LETTERS_MAX = 64;
 /** Every font has the Latin, Greek and Cyrillic characters below this code. */
 const COMMON_BELOW = 0x530;
@@ -33,7 +33,7 @@ export async function checkFonts(
   const letters = collectLetters(site);
   const known = await Promise.all(letters.map(has));
   if (known.includes(null)) return [];
-  const missing = letters.filter((_, place) => known[place] === false);
+  const missing = letters.filter((_, index) => known[index] === false);
   if (missing.length === 0) return [good('fonts', 'they have every letter of the site file')];
   const some = `${missing.slice(0, SHOWN_MAX).join(' ')}${missing.length > SHOWN_MAX ? ' ...' : ''}`;
   return [

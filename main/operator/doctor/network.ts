@@ -55,14 +55,14 @@ export function checkStatus(status: StatusResponse | null, kiosk: number, siteFi
   return good('kiosk', `it runs (${status.role}, version ${status.version}) and reaches a majority`);
 }
 
-/** Whether this kiosk has its port, or can have it. @param running the kiosk runs, so the port should be in use by it */
+/** Checks that the port is free, or in use by this kiosk. @param running whether the kiosk is running */
 export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle | null, running: boolean): Promise<Check> {
   const name = 'port';
   const { port } = self;
   const host = listenHost(site, self);
   if (running && bundle !== null) {
-    const seen = await ask({ ...self, host: host ?? LOCAL_HOST }, bundle);
-    if (seen.kind === 'answer' && seen.certified === certificateName(self.id)) return good(name, `${port} is this kiosk's`);
+    const result = await probe({ ...self, host: host ?? LOCAL_HOST }, bundle);
+    if (result.kind === 'response' && result.commonName === certificateName(self.id)) return good(name, `${port} is this kiosk's`);
   }
   const code = await new Promise<string | null>((resolve) => {
     const server = net.createServer();
@@ -79,7 +79,7 @@ export async function checkPort(site: SiteFile, self: KioskSpec, bundle: Bundle 
   return bad(name, `${port} can't be listened on (${code})`, 'choose a port from 1024 on in the site file');
 }
 
-/** Whether the site file's host leads to this machine. The kiosk itself listens on all addresses. */
+/** Checks that the site file's host leads to this machine. The kiosk itself listens on all addresses. */
 export async function checkAddress(site: SiteFile, self: KioskSpec): Promise<Check> {
   const name = 'address';
   const { host } = self;
@@ -122,18 +122,18 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle)
   if (listenHost(site, peer) === undefined && found.length > 0 && found.every(isLoopback))
     return [bad(name, `${peer.host} leads to this machine itself`, 'correct its host in the site file, or the hosts file of this machine')];
   const began = Date.now();
-  const seen = await ask(peer, bundle);
+  const result = await probe(peer, bundle);
   const took = Date.now() - began;
-  if (seen.kind === 'error') {
-    if (isCertificateFault(seen.code))
+  if (result.kind === 'error') {
+    if (isCertificateFault(result.code))
       return [
         bad(
           name,
-          `at ${where}: ${certificateFault(seen.code)}`,
+          `at ${where}: ${certificateFault(result.code)}`,
           'set the clocks of both machines; if they are right, renew the certificates where the site was made, or correct the address',
         ),
       ];
-    if (seen.code === 'ECONNREFUSED')
+    if (result.code === 'ECONNREFUSED')
       return [
         warning(
           name,
@@ -141,9 +141,9 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle)
           `start kiosk ${peer.id} there, or correct its address: change address ${peer.id} HOST:PORT`,
         ),
       ];
-    if (seen.code === 'ENOTFOUND' || seen.code === 'EAI_AGAIN')
+    if (result.code === 'ENOTFOUND' || result.code === 'EAI_AGAIN')
       return [bad(name, `the name ${peer.host} is not known here`, "correct its host in the site file, or the network's name service")];
-    if (seen.code === 'ECONNRESET' || seen.code === 'EPROTO')
+    if (result.code === 'ECONNRESET' || result.code === 'EPROTO')
       return [
         bad(
           name,
@@ -154,34 +154,37 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, bundle: Bundle)
     return [
       bad(
         name,
-        `${where} does not answer (${seen.code})`,
+        `${where} does not answer (${result.code})`,
         'is the machine on, and the cable in? One of the two firewalls must let the other kiosk in',
       ),
     ];
   }
-  if (seen.certified !== certificateName(peer.id))
-    return [bad(name, `at ${where} answers ${seen.certified}`, `correct the address of one of them: change address ${peer.id} HOST:PORT`)];
-  return [good(name, `answers at ${where} in ${took} ms`), clock(peer.id, seen.date, (began + Date.now()) / 2)];
+  if (result.commonName !== certificateName(peer.id))
+    return [
+      bad(name, `at ${where} answers ${result.commonName}`, `correct the address of one of them: change address ${peer.id} HOST:PORT`),
+    ];
+  return [good(name, `answers at ${where} in ${took} ms`), checkClock(peer.id, result.date, (began + Date.now()) / 2)];
 }
 
-function clock(kiosk: number, date: number, here: number): Check {
+function checkClock(kiosk: number, date: number, localTime: number): Check {
   const name = `clock of kiosk ${kiosk}`;
   if (Number.isNaN(date)) return warning(name, 'it does not tell its time', `update kiosk ${kiosk}`);
-  // The answer has whole seconds.
-  const skew = Math.abs(date + MS / 2 - here) / MS;
+  // The Date header has only whole seconds.
+  const skew = Math.abs(date + MS / 2 - localTime) / MS;
   const what = skew < 1 ? 'agrees with this one' : `${skew.toFixed(0)} s apart from this one`;
   const remedy = 'set both clocks by the network (NTP): on Debian, apt install systemd-timesyncd';
   if (skew > SKEW_BAD_S) return bad(name, what, remedy);
   return skew > SKEW_WARNING_S ? warning(name, what, remedy) : good(name, what);
 }
 
-type Seen =
-  { readonly kind: 'answer'; readonly certified: string; readonly date: number } | { readonly kind: 'error'; readonly code: string };
+type ProbeResult =
+  { readonly kind: 'response'; readonly commonName: string; readonly date: number } | { readonly kind: 'error'; readonly code: string };
 
-function ask({ host, port }: KioskSpec, bundle: Bundle): Promise<Seen> {
+/** Makes one HTTPS request to a kiosk, and returns the name in its certificate and its time, in ms since 1970. */
+function probe({ host, port }: KioskSpec, bundle: Bundle): Promise<ProbeResult> {
   const abort = new AbortController();
-  const seen = new Promise<Seen>((resolve) => {
-    let certified = 'nobody';
+  const result = new Promise<ProbeResult>((resolve) => {
+    let commonName = 'nobody';
     const request = https.get(
       {
         host,
@@ -191,31 +194,31 @@ function ask({ host, port }: KioskSpec, bundle: Bundle): Promise<Seen> {
         agent: false,
         signal: abort.signal,
         checkServerIdentity: (_host, certificate) => {
-          certified = String(certificate.subject?.CN);
+          commonName = String(certificate.subject?.CN);
           return undefined;
         },
       },
       (response) => {
         response.destroy();
-        resolve({ kind: 'answer', certified, date: Date.parse(response.headers.date ?? '') });
+        resolve({ kind: 'response', commonName, date: Date.parse(response.headers.date ?? '') });
       },
     );
     request.on('error', (error: NodeJS.ErrnoException) => resolve({ kind: 'error', code: error.code ?? error.message }));
   });
-  return withTimeout(seen, PEER_TIMEOUT_MS, host).catch(() => {
+  return withTimeout(result, PEER_TIMEOUT_MS, host).catch(() => {
     abort.abort();
     return { kind: 'error', code: 'no answer' };
   });
 }
 
-const NOT_READY: Readonly<Record<Exclude<PrinterState, 'ready' | 'untold'>, readonly [what: string, remedy: string]>> = {
+const PRINTER_PROBLEMS: Readonly<Record<Exclude<PrinterState, 'ready' | 'untold'>, readonly [what: string, remedy: string]>> = {
   out_of_paper: ['out of paper', 'put paper in; it goes on by itself'],
   stopped: ['stopped', 'see to paper and jams, then: cupsenable NAME'],
   unreachable: ['can not be reached', 'is it switched on, and its cable in? Then it goes on by itself'],
   none: ['gone', 'choose another printer at the kiosk'],
 };
 
-/** Whether a printer is ready. */
+/** Checks that a printer is ready. */
 export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new CupsSpooler()): Promise<readonly Check[]> {
   if (process.platform === 'win32') return [good('printer', "Windows tells of its printers in the kiosk's window alone")];
   const folder = 'or go on with the PDF folder';
@@ -231,11 +234,11 @@ export async function checkPrinter(spooler: Pick<Spooler, 'printers'> = new Cups
   if (printers.length === 0)
     return [warning('printer', 'no printer is set up: tickets go to the PDF folder', `set it up at http://localhost:631, ${folder}`)];
   // One ready printer is enough.
-  const worse = printers.some(({ state }) => isReady(state)) ? warning : bad;
+  const notReady = printers.some(({ state }) => isReady(state)) ? warning : bad;
   return printers.map(({ label, name, state, detail }) => {
     if (isReady(state)) return good('printer', label);
-    const [what, remedy] = NOT_READY[state];
-    return worse('printer', `${label}: ${what}${detail === null ? '' : ` (${detail})`}`, remedy.replace('NAME', name ?? label));
+    const [what, remedy] = PRINTER_PROBLEMS[state];
+    return notReady('printer', `${label}: ${what}${detail === null ? '' : ` (${detail})`}`, remedy.replace('NAME', name ?? label));
   });
 }
 

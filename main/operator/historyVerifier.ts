@@ -25,7 +25,7 @@ export interface EventTotals {
   readonly name: string;
   readonly capacity: number;
   readonly sold: number;
-  /** Also those that are held for somebody. */
+  /** The tickets that are not sold, including those on hold for somebody. */
   readonly remaining: number;
   /** Whether the highest free number is sold first. */
   readonly downward: boolean;
@@ -59,7 +59,7 @@ const entrySchema = z.strictObject({
  * give the same results. Somebody who changes an entry would have to compute all later hashes again. That is found by comparing with a
  * signed backup, a snapshot's hash or another kiosk's history.
  */
-export class Proof {
+export class HistoryVerifier {
   private readonly tickets = new Tickets();
   private hash = FIRST_HASH;
   private next: Slot = 1;
@@ -73,12 +73,12 @@ export class Proof {
     return this.next - 1;
   }
 
-  /** Checks the next entry. @returns what is wrong with it, or null. Don't continue after a finding */
-  take(given: unknown): Finding | null {
-    const parsed = entrySchema.safeParse(given);
-    if (!parsed.success) return this.finding(given, 'this is not an entry of a log');
+  /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
+  verify(input: unknown): Finding | null {
+    const parsed = entrySchema.safeParse(input);
+    if (!parsed.success) return this.finding(input, 'this is not an entry of a log');
     const entry = parsed.data as unknown as AppliedEntry;
-    if (entry.slot !== this.next) return this.finding(given, `slot ${entry.slot} is in the place of slot ${this.next}`);
+    if (entry.slot !== this.next) return this.finding(input, `slot ${entry.slot} is in the place of slot ${this.next}`);
     const { slot, value, results } = entry;
     if (chainHash(this.hash, slot, value, results) !== entry.hash)
       return this.finding(entry, 'the chain of hashes breaks here: this entry, its results or its hash were changed');
@@ -88,11 +88,11 @@ export class Proof {
     } catch (error) {
       return this.finding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
-    const odd = results.findIndex((result, index) => canonicalJson(hashed(result)) !== canonicalJson(hashed(computed[index])));
-    if (odd !== -1 || results.length !== computed.length)
+    const mismatch = results.findIndex((result, index) => canonicalJson(hashedPart(result)) !== canonicalJson(hashedPart(computed[index])));
+    if (mismatch !== -1 || results.length !== computed.length)
       return this.finding(
         entry,
-        `the results are wrong: command ${odd + 1} has ${canonicalJson(results[odd] ?? null)} and should have ${canonicalJson(computed[odd] ?? null)}`,
+        `the results are wrong: command ${mismatch + 1} has ${canonicalJson(results[mismatch] ?? null)} and should have ${canonicalJson(computed[mismatch] ?? null)}`,
       );
     this.hash = entry.hash;
     this.next += 1;
@@ -117,7 +117,7 @@ export class Proof {
   }
 
   /** The kiosks that hold an open reserve, ascending. */
-  get borrowers(): readonly number[] {
+  get reserveHolders(): readonly number[] {
     return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }
 
@@ -150,30 +150,36 @@ export class Proof {
       this.sales += 1;
       this.taken += total;
     }
-    if (result.op === 'void') this.takeBack(result);
-    if (result.op === 'cancel' && result.sale !== null) this.takeBack(this.tickets.sale(result.sale)!);
-    if (isReport) for (const note of result.notes) if (note.kind === 'replaced') this.takeBack(this.tickets.sale(note.other)!);
+    if (result.op === 'void') this.addRefund(result);
+    if (result.op === 'cancel' && result.sale !== null) this.addRefund(this.tickets.sale(result.sale)!);
+    if (isReport) for (const note of result.notes) if (note.kind === 'replaced') this.addRefund(this.tickets.sale(note.other)!);
   }
 
-  private takeBack({ items, total }: { readonly items: readonly { readonly tickets: readonly number[] }[]; readonly total: number }): void {
+  private addRefund({
+    items,
+    total,
+  }: {
+    readonly items: readonly { readonly tickets: readonly number[] }[];
+    readonly total: number;
+  }): void {
     this.returned += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
     this.givenBack += total;
   }
 
   private finding(entry: unknown, what: string): Finding {
-    return { slot: this.next, what, entry: entryText(entry, this.currency) };
+    return { slot: this.next, what, entry: formatEntry(entry, this.currency) };
   }
 }
 
 /** The hashed part of a result: all but its message. */
-function hashed(result: CommandResult | undefined): unknown {
+function hashedPart(result: CommandResult | undefined): unknown {
   if (result === undefined || result.ok) return result;
   const { said: _, ...rest } = result;
   return { ...rest, message: '' };
 }
 
-/** An entry in one line, or JSON if it is invalid. */
-export function entryText(entry: unknown, currency: string): string {
+/** Formats an entry as one line, as `show` does, or as JSON if it is invalid. */
+export function formatEntry(entry: unknown, currency: string): string {
   try {
     return entryLine(logEntryView(entry as AppliedEntry) as LogEntryView, currency);
   } catch {
