@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
-import { DISK_SILENT_MS } from '../../main/kiosk/timing';
+import { DISK_SILENT_MS } from '../../main/engine';
 import { placeAtFreePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';

@@ -4,16 +4,16 @@ import { RESERVES_VERSION } from '../../shared/constants';
 import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';
 import { reserveOfSale } from '../tickets';
+import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveDeps } from './reserveDeps';
 
 /** Unless somebody waits for it, a reserve is closed only after this long with a leader. On a flapping link it stays open. */
 const STEADY_MS = 2_000;
-/** Commands that kiosks give by themselves: how their ids begin, and their clerk. */
+/** The id prefix and the clerk of the commands that a kiosk issues by itself. */
 const OWN = 'auto:';
 const CLERK = 'kiosk';
 
-/** Whether a kiosk gave this command by itself. It decides anew after a restart, and no clerk is asked about it. */
+/** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
 export function isAutomatic({ requestId, clerk }: Command): boolean {
   return requestId.startsWith(OWN) && clerk === CLERK;
 }
@@ -22,7 +22,7 @@ type Contents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' |
 
 /**
  * Keeps this kiosk's reserve: it closes the reserve, settles it, and asks for the next one. Each step follows from the applied log and
- * the ledger, so a restart continues where the kiosk was. One command is under way at a time.
+ * the ledger, so a restart continues where the kiosk was. One command is in flight at a time.
  */
 export class Borrower {
   reported: OwnReserve['reported'] = null;
@@ -33,7 +33,7 @@ export class Borrower {
   private borrowed: { readonly reserve: string | null; readonly fairShares: string } | null = null;
 
   constructor(
-    private readonly deps: ReserveDeps,
+    private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
   ) {}
 

@@ -1,17 +1,19 @@
 import type { CommandResult } from '../../shared/api/responses';
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
+import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
-import type { Message } from '../log/messages';
+import type { LogStatus, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
-import type { Identity, Input, ReplicaConfig } from '../paxos';
+import type { Identity, Input, Millis, Replica, ReplicaConfig } from '../paxos';
 import type { Tickets } from '../tickets';
+import type { EngineRules } from './rules';
 
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random' | 'bootstrapVersion'>,
@@ -19,32 +21,65 @@ export interface EngineConfig
   /** From the site file. These count only until the site is bootstrapped. */
   readonly events: readonly EventSpec[];
   readonly locality: Locality;
-  /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
+  /** A snapshot is taken after this many slots or commands, which bounds the work of a restart. */
   readonly snapshotSlots: number;
   readonly snapshotCommands: number;
-  /** Makes the application: empty, or restored from a snapshot. */
+  /** Creates the application, either empty or from a snapshot. */
   readonly application: (snapshot: Snapshot | null) => Tickets;
-  /** Serial number of this kiosk's certificate, and whether the site file revokes one. */
+  /** Returns the serial number of this kiosk's certificate. */
   readonly certificate: () => string;
+  /** Reports whether the site file revokes the certificate with this serial number. */
   readonly isRevoked: (certificate: string) => boolean;
-  /** False while something other than the network stops this kiosk's sales. */
-  readonly maySellOffline: () => boolean;
-  /** True while this kiosk has a reason, from outside its log, to think that its reserve may have been written off. */
-  readonly isFenced: () => boolean;
+  /** Reports whether the machine's clock is known to be wrong, because it is earlier than the kiosk's certificate. */
+  readonly isClockEarly: () => boolean;
+  /** The path of the data folder. The engine uses it only in messages. */
+  readonly dataFolder: string;
 }
+
+/** A client asks for a command to be executed. The engine gives exactly one `response` with the same handle. */
+export interface RequestEvent {
+  readonly type: 'request';
+  /** Identifies the waiting client. The request id can't do that, because several clients may use the same one. */
+  readonly handle: number;
+  readonly command: Command;
+  readonly timeoutMs: Millis;
+}
+
+/** A client asks whether this kiosk is up to date. The engine gives exactly one `read-response` with the same id. */
+export interface ReadEvent {
+  readonly type: 'read';
+  /** Must be unique in the site, across restarts. */
+  readonly id: RequestId;
+  readonly timeoutMs: Millis;
+}
+
+/** The inputs that only the engine gives to the replica. */
+type InternalInput = 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' | 'read' | 'withdraw-read' | 'suspend';
 
 /** Inputs of the engine. */
 export type Event =
-  | Exclude<Input<Shop>, { readonly type: 'message' | 'durable' | 'applied' | 'snapshot' | 'installed' | 'save-commit-index' }>
+  | Exclude<Input<Shop>, { readonly type: InternalInput | 'message' }>
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
+  | RequestEvent
+  | ReadEvent
   /** The last append is durable. */
   | { readonly type: 'appended' }
   /** The last records of the ledger are durable, and so is their count outside the data folder. */
   | { readonly type: 'recorded' }
   /** The last snapshot is durable, and so is the archive up to it. */
-  | { readonly type: 'saved' };
+  | { readonly type: 'saved' }
+  /** These fences are durable. */
+  | { readonly type: 'fences-saved'; readonly fences: FencesByKind }
+  /** This kiosk has learned that it was removed or that its certificate is revoked. */
+  | { readonly type: 'fence'; readonly kind: FenceKind; readonly cause: { reason: LocalizedMessage } | { removedFrom: Slot } }
+  /** A kiosk has described its log in a handshake. If that is another log, the two do not link. */
+  | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
+  /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */
+  | { readonly type: 'last-sale'; readonly at: number }
+  /** The kiosk has failed, or is shutting down if `failure` is null. All requests and reads end at once, now and in the future. */
+  | { readonly type: 'halt'; readonly failure: LocalizedMessage | null };
 
-/** Outputs of the engine, to be carried out in order. */
+/** Outputs of the engine, to be executed in order. */
 export type Effect =
   /**
    * Append the records to the journal, and report `appended` once they are durable. A checkpoint then drops the journal records
@@ -53,29 +88,60 @@ export type Effect =
   | { readonly type: 'append'; readonly records: readonly JournalRecord[]; readonly checkpoint: boolean }
   /** Append the records to the ledger, and report `recorded` once they are durable and counted. */
   | { readonly type: 'record'; readonly records: readonly LedgerRecord[] }
-  /** A command has its answer from the ledger, not from the log. */
-  | { readonly type: 'answered'; readonly command: Command; readonly result: CommandResult }
   /** Write the snapshot, and report `saved` once it is durable. */
   | { readonly type: 'save'; readonly snapshot: Snapshot }
+  /** Replace the fences on the disk after all earlier such writes, and report `fences-saved` once they are durable. */
+  | { readonly type: 'save-fences'; readonly fences: FencesByKind }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }
   /** The application has applied an entry. */
   | { readonly type: 'applied'; readonly entry: AppliedEntry }
   /** The application was replaced by a snapshot from another kiosk. */
   | { readonly type: 'installed'; readonly snapshot: Snapshot }
-  /** A read is confirmed, and everything up to its index is applied. */
-  | { readonly type: 'confirmed'; readonly id: RequestId }
-  /**
-   * A command has left this kiosk or entered its journal or ledger. It may take effect from now on, so its client can no longer be told "not
-   * sold".
-   */
-  | { readonly type: 'departed'; readonly id: RequestId }
-  /** Stop: send nothing and take no more events. */
+  | { readonly type: 'response'; readonly handle: number; readonly outcome: Outcome }
+  /** If `confirmed`, the application has every entry that was chosen before the read began. */
+  | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
+  /** Write a line to the log file. */
+  | { readonly type: 'log'; readonly line: string }
+  /** The engine has stopped by itself and will send nothing more. Clients wait until the event `halt`. */
   | { readonly type: 'stop'; readonly why: Stop };
 
+/** What a client is told about its request. */
+export type Outcome =
+  | {
+      readonly kind: 'applied';
+      readonly result: CommandResult;
+      /** The slot that ended the wait; null if the result was looked up or comes from the ledger. */
+      readonly slot: Slot | null;
+      /** True if this very request produced the result. Otherwise it is the current state of an earlier request with this id. */
+      readonly own: boolean;
+      /** The result comes from this kiosk's ledger, not from the log. */
+      readonly fromLedger?: true;
+    }
+  /** The command never left this kiosk, so it will never take effect: no leader was reached, or the kiosk has halted. */
+  | { readonly kind: 'no_majority' | 'faulty' }
+  /** The outcome is unknown. The command may still take effect. */
+  | { readonly kind: 'timeout' };
+
 export type Stop =
-  /** The disk has lost votes or the ledger of this kiosk: it must not vote again. */
+  /** The disk has lost votes or the ledger of this kiosk, so it must not vote again. */
   | { readonly kind: 'forgot'; readonly why: LocalizedMessage }
-  /** A majority has a different state: this kiosk's data must not be used again. */
+  /** A majority has a different state, so this kiosk's data must not be used again. */
   | { readonly kind: 'contradicted'; readonly why: string }
   /** The log holds commands that this version does not know. */
   | { readonly kind: 'too_old'; readonly version: number };
+
+/** What the engine shares with all of its parts. */
+export interface EngineDeps {
+  readonly config: EngineConfig;
+  readonly rules: EngineRules;
+  readonly replica: Pick<Replica<Shop>, 'canPropose' | 'electing' | 'clusterTime' | 'view' | 'isSending' | 'fencedFrom'>;
+  /** Returns the application. Installing a snapshot replaces that object, so do not keep it. */
+  readonly tickets: () => Tickets;
+  /** Returns the time of the current step. */
+  readonly now: () => Millis;
+  /** Gives an input to the replica before the current step ends. */
+  readonly tell: (input: Input<Shop>) => void;
+  /** Like `tell`, for a client's command. The escrow sees it first, and may keep it from the replica. */
+  readonly submit: (input: Extract<Input<Shop>, { type: 'propose' | 'withdraw' }>) => void;
+  readonly emit: (effect: Effect) => void;
+}

@@ -3,7 +3,8 @@ import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { RequestId } from '../../shared/commands/fields';
-import { appError, localized } from '../../shared/i18n/messages';
+import type { FencesByKind } from '../../shared/domain/fences';
+import { appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { PersistedState } from '../log/journal';
@@ -14,9 +15,13 @@ import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, ty
 import type { Tickets } from '../tickets';
 import { isAutomatic } from './borrower';
 import { bootstrapWith, COMMAND_TRAITS, describeReplica, type EngineView } from './consensus';
-import type { Effect, EngineConfig, Event } from './effects';
+import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
 import { Escrow } from './escrow';
+import { Fences } from './fences';
+import { PendingRequests } from './pendingRequests';
+import { Reads } from './reads';
 import { ENGINE_RULES, type EngineRules } from './rules';
+import { SplitBrainGuard } from './splitBrainGuard';
 
 /** Records that are appended together. */
 interface Group {
@@ -27,18 +32,27 @@ interface Group {
 }
 
 /**
- * One kiosk without disk, network and clock: events go in, effects come out. A message that depends on a record leaves only once
- * that record is durable. One append runs at a time; records that arrive meanwhile share the next one. Real kiosks and the
- * simulator run this same engine.
+ * One kiosk without disk, network and clock: events go in, and effects come out. A client's request is an event, and its response
+ * is an effect. A message that depends on a record leaves only once that record is durable. One append runs at a time, and records
+ * that arrive meanwhile share the next one. Real kiosks and the simulator run this same engine.
  */
 export class Engine {
+  // Others may query these parts, but change them only through `step`.
+  readonly requests: PendingRequests;
+  readonly reads: Reads;
+  readonly fences: Fences;
+  readonly guard: SplitBrainGuard;
   readonly escrow: Escrow;
   private readonly replica: Replica<Shop>;
-  /** Inputs that the escrow has for the replica. */
+  /** The inputs for the replica's next step. */
   private readonly inputs: Input<Shop>[] = [];
   private application: Tickets;
   private effects: Effect[] = [];
+  private started = false;
+  /** The replica and the escrow get no more events. */
   private stopped = false;
+  /** Clients no longer wait. This implies `stopped`. */
+  private halted = false;
   private now: Millis = 0;
   /** The append in progress, and those that wait for it. */
   private appending: Group | null = null;
@@ -51,11 +65,11 @@ export class Engine {
   private toInstall: Snapshot | null = null;
   private snapshotSlot: Slot;
   private commandsSinceSnapshot = 0;
-  private reads: { readonly id: RequestId; readonly index: Slot }[] = [];
 
+  /** @throws AppError if the snapshot needs a newer version of the app */
   constructor(
-    private readonly config: EngineConfig,
-    persisted: PersistedState,
+    readonly config: EngineConfig,
+    persisted: PersistedState & { readonly fences?: FencesByKind },
     private readonly rules: EngineRules = ENGINE_RULES,
   ) {
     this.application = config.application(persisted.snapshot);
@@ -76,18 +90,22 @@ export class Engine {
       this.application.memberships,
       rules,
     );
-    this.escrow = new Escrow(
-      {
-        config,
-        rules,
-        replica: this.replica,
-        tickets: () => this.application,
-        now: () => this.now,
-        tell: (input) => this.inputs.push(input),
-        emit: (effect) => this.effects.push(effect),
-      },
-      persisted.ledger ?? [],
-    );
+    const deps: EngineDeps = {
+      config,
+      rules,
+      replica: this.replica,
+      tickets: () => this.application,
+      now: () => this.now,
+      tell: (input) => this.tell(input),
+      submit: (input) => this.stopped || this.escrow.intercepts(input) || this.tell(input),
+      emit: (effect) => this.effects.push(effect),
+    };
+    this.requests = new PendingRequests(deps, this);
+    this.reads = new Reads(deps);
+    this.fences = new Fences(deps, persisted.fences ?? {});
+    this.guard = new SplitBrainGuard(deps, this.fences, persisted.records);
+    this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
+    this.requests.restore(this.view(0).pending);
   }
 
   /** The application. Installing a snapshot replaces this object. */
@@ -95,16 +113,21 @@ export class Engine {
     return this.application;
   }
 
-  /** Handles events in order; time never goes back. The caller carries out the effects in order. */
+  /**
+   * Handles events in order, and returns the effects, which the caller must execute in order.
+   * @param now the time by a monotonic clock
+   * @throws InvariantError if the kiosk is in a state that should be impossible; the engine must not be used again
+   */
   step(now: Millis, ...events: readonly Event[]): readonly Effect[] {
-    if (this.stopped) return [];
     this.now = now;
-    for (const event of events) if (event.type === 'message') this.compareVersions(event.message);
-    if (!this.stopped) {
-      const saved = events.some(({ type }) => type === 'saved');
-      this.replica.step(now, ...events.flatMap((event) => this.toInputs(event)));
-      this.drain(saved);
-      this.tickEscrow();
+    if (!this.started) this.guard.start();
+    this.started = true;
+    for (const event of events) this.handle(event);
+    if (!this.stopped) this.advance(events.some(({ type }) => type === 'saved'));
+    if (!this.stopped) this.afterStep(events.some(({ type }) => type === 'tick'));
+    if (this.halted) {
+      this.requests.fail();
+      this.reads.fail();
     }
     const { effects } = this;
     this.effects = [];
@@ -121,12 +144,17 @@ export class Engine {
     return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
   }
 
-  /** The log's answer to a command, if it is certain. Null if the command has to be proposed, also when the ledger will answer it. */
-  answer(command: Command): CommandResult | null {
+  /** Returns the log's result for a command. Returns null if the command has to be proposed, even if it is the ledger that will respond. */
+  findResult(command: Command): CommandResult | null {
     return this.escrow.ledger.answer(command) === null ? this.application.answer(command) : null;
   }
 
-  /** An unanswered command of this kiosk's clients that has left the kiosk, or null. */
+  /** Reports whether this request was sold from the reserve. */
+  wasSoldOffline(id: RequestId): boolean {
+    return this.escrow.ledger.ofRequest(id) !== undefined;
+  }
+
+  /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
   pending(id: RequestId): Command | null {
     return this.replica.pending(id);
   }
@@ -141,8 +169,14 @@ export class Engine {
     return this.replica.canPropose;
   }
 
-  get electing(): boolean {
-    return this.replica.electing;
+  /** Why this kiosk sells nothing, apart from the network; null if it may sell. */
+  get problem(): LocalizedMessage | null {
+    return this.guard.problem;
+  }
+
+  /** Whether this kiosk may sell and reaches a serving leader. */
+  get online(): boolean {
+    return this.problem === null && this.replica.canPropose;
   }
 
   /** Time until the next tick; longer while nobody uses the site. */
@@ -161,7 +195,7 @@ export class Engine {
   }
 
   /** The votes that this kiosk heard from a peer. The handshake tells them to the peer, whose disk may have lost them. */
-  remembers(kiosk: KioskId): ReturnType<Replica['observedVotes']> {
+  remembers(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
     return this.replica.observedVotes(kiosk);
   }
 
@@ -170,34 +204,97 @@ export class Engine {
     return this.replica.fencedFrom(identity);
   }
 
-  private toInputs(event: Event): readonly Input<Shop>[] {
-    if (this.escrow.intercepts(event)) return [];
-    switch (event.type) {
-      case 'recorded':
-        return [];
-      case 'appended':
-        return [this.appended()];
-      case 'saved':
-        return this.saved();
-      case 'message': {
-        const { type, from, message } = event;
-        const isForPaxos = message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer';
-        return isForPaxos ? [{ type, from, message }] : [];
-      }
-      default:
-        return [event];
-    }
+  /** Handles the events that concern clients, who get a response even from a stopped engine, and passes on the others. */
+  private handle(event: Event): void {
+    if (event.type === 'request') this.requests.start(event);
+    else if (event.type === 'read') this.reads.start(event);
+    else if (event.type === 'halt') this.halt(event.failure);
+    else if (!this.stopped && !this.escrow.intercepts(event)) this.dispatch(event);
   }
 
-  /** Lets the escrow and the replica take turns until neither has anything left to do. */
-  private tickEscrow(): void {
+  private dispatch(event: Exclude<Event, { type: 'request' | 'read' | 'halt' }>): void {
+    switch (event.type) {
+      case 'recorded':
+        return;
+      case 'appended':
+        this.tell(this.appended());
+        return;
+      case 'saved':
+        this.inputs.push(...this.saved());
+        return;
+      case 'fence':
+        this.fences.raise(event.kind, event.cause);
+        return;
+      case 'fences-saved':
+        this.fences.onSaved(event.fences);
+        this.guard.decide();
+        return;
+      case 'handshake':
+        if (event.linked) this.guard.onLinked(event.status);
+        else this.guard.onStatus(event.from, event.status);
+        return;
+      case 'last-sale':
+        this.guard.soldAt ??= event.at;
+        return;
+      case 'message': {
+        const { type, from, message } = event;
+        this.compareVersions(message);
+        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer') this.tell({ type, from, message });
+        return;
+      }
+      case 'slept':
+      case 'recover':
+        this.guard.onInterrupted();
+        break;
+      case 'leave':
+        this.guard.onLeave();
+        break;
+    }
+    this.tell(event);
+  }
+
+  private tell(input: Input<Shop>): void {
+    if (!this.stopped) this.inputs.push(input);
+  }
+
+  /** Lets the replica and the escrow take turns until neither has anything left to do. @param checkpoint see `drain` */
+  private advance(checkpoint: boolean): void {
+    this.replica.step(this.now, ...this.inputs.splice(0));
+    this.drain(checkpoint);
     if (!this.stopped && this.escrow.lostLedger) this.stop({ kind: 'forgot', why: localized('ledger_gone') });
     if (this.stopped) return;
     this.escrow.tick();
-    if (this.inputs.length === 0) return;
-    this.replica.step(this.now, ...this.inputs.splice(0));
-    this.drain(false);
-    this.tickEscrow();
+    if (this.inputs.length > 0) this.advance(false);
+  }
+
+  /**
+   * Makes the decisions that depend on the outcome of a step. Timeouts come last, when all commands that have left are known to be in
+   * flight, and the replica drops a refused command before it can send anything else.
+   */
+  private afterStep(isTick: boolean): void {
+    const { replica, guard, requests } = this;
+    if (replica.canPropose) {
+      guard.onSelling();
+      this.fences.lift();
+    }
+    // Sell again as soon as a slow write has ended, without waiting for a tick.
+    if (guard.problem?.code === 'disk_silent') guard.decide();
+    if (requests.awaitsChange) {
+      const { inForce, leader } = replica.view(this.now);
+      requests.onChanged(inForce, leader);
+    }
+    if (isTick) {
+      guard.tick();
+      requests.tick(guard.problem === null && (replica.canPropose || replica.electing), this.escrow.offline);
+      this.reads.tick(this.online);
+    }
+    if (this.inputs.length > 0) this.advance(false);
+  }
+
+  private halt(failure: LocalizedMessage | null): void {
+    this.stopped = true;
+    this.halted = true;
+    this.guard.problem = failure ?? this.guard.problem;
   }
 
   private appended(): Input<Shop> {
@@ -225,6 +322,7 @@ export class Engine {
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onInstalled();
+    this.requests.onInstalled();
     return { type: 'installed', start: { slot: snapshot.slot, memberships: this.application.memberships } };
   }
 
@@ -238,16 +336,16 @@ export class Engine {
       this.stopOnFault(ready);
       if (this.stopped) return;
       for (const id of ready.inFlight) {
-        this.effects.push({ type: 'departed', id });
+        this.requests.onInFlight(id);
         this.escrow.onInFlight(id);
       }
       this.write(ready.writes, isCheckpoint);
       for (const envelope of ready.messages) this.send(envelope);
       // Start the append first: the disk works while committed entries are applied.
       this.append();
-      this.reads.push(...ready.reads);
+      for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
       for (const committed of ready.committed) if (!this.apply(committed)) return;
-      this.answerReads();
+      this.reads.onApplied(this.application.applied);
       this.toInstall = ready.install ?? this.toInstall;
       if (ready.committed.length === 0) break;
       this.replica.step(this.now, { type: 'applied', slot: this.application.applied });
@@ -274,7 +372,7 @@ export class Engine {
     }
   }
 
-  private stop(why: Extract<Effect, { type: 'stop' }>['why']): void {
+  private stop(why: Stop): void {
     this.stopped = true;
     this.effects.push({ type: 'stop', why });
   }
@@ -314,18 +412,12 @@ export class Engine {
     }
     const results = this.application.apply(slot, value);
     this.commandsSinceSnapshot += commandsIn(value).length;
-    const hash = this.application.hashLater();
-    this.effects.push({ type: 'applied', entry: new Applied(slot, ballot, value, results, hash) });
+    const entry = new Applied(slot, ballot, value, results, this.application.hashLater());
+    this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
-    if (slot % HASH_INTERVAL === 0) this.replica.step(this.now, { type: 'applied', slot, hash: hash() });
+    this.requests.onEntry(entry);
+    if (slot % HASH_INTERVAL === 0) this.replica.step(this.now, { type: 'applied', slot, hash: entry.hash });
     return true;
-  }
-
-  private answerReads(): void {
-    if (this.reads.length === 0) return;
-    const { applied } = this.application;
-    for (const { id, index } of this.reads) if (index <= applied) this.effects.push({ type: 'confirmed', id });
-    this.reads = this.reads.filter(({ index }) => index > applied);
   }
 
   /** Saves one snapshot at a time; one from another kiosk goes first. The old one stays until the new one is durable. */

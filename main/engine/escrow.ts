@@ -5,14 +5,16 @@ import type { RequestId } from '../../shared/commands/fields';
 import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/domain/reserves';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';
-import type { Event } from './effects';
+import type { EngineDeps, Event } from './effects';
+import type { Fences } from './fences';
 import { LedgerWriter } from './ledgerWriter';
+import type { PendingRequests } from './pendingRequests';
 import { Recalls } from './recalls';
-import type { ReserveDeps } from './reserveDeps';
 import { Seller } from './seller';
+import type { SplitBrainGuard } from './splitBrainGuard';
 
-/** What a kiosk has to know after a power cut to sell alone: its reserve and its membership, the prices, the clerks and their drawers. */
-const NEEDED_ALONE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
+/** What a kiosk has to know after a power cut to sell offline: its reserve and its membership, the prices, the clerks and their drawers. */
+const NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
 /** This kiosk's part in the reserves (docs/reserves.md). It sees each event before the replica does, and each applied command. */
 export class Escrow {
@@ -21,23 +23,26 @@ export class Escrow {
   private readonly seller: Seller;
   private readonly borrower: Borrower;
   private readonly recalls: Recalls;
-  /** The borrower and the recalls have something to look at. Plain sales leave that to the next tick. */
+  /** The borrower and the recalls must run after this step. An ordinary sale does not set this, which keeps sales cheap. */
   private isDue = false;
 
   constructor(
-    private readonly deps: ReserveDeps,
+    private readonly deps: EngineDeps,
     records: readonly LedgerRecord[],
+    requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult'>,
+    guard: Pick<SplitBrainGuard, 'maySellOffline'>,
+    fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = new Ledger(deps.tickets, records);
-    this.writer = new LedgerWriter(deps, this.ledger);
-    this.seller = new Seller(deps, this.writer, (id) => this.recalls.isInFlight(id));
+    this.writer = new LedgerWriter(deps, this.ledger, requests);
+    this.recalls = new Recalls(deps, this.ledger, requests);
+    this.seller = new Seller(deps, this.writer, this.recalls, guard, fences);
     this.borrower = new Borrower(deps, this.writer);
-    this.recalls = new Recalls(deps, this.ledger);
   }
 
-  /** Buys are sold from the reserve. */
-  get alone(): boolean {
-    return this.seller.alone;
+  /** Whether buys are sold from the reserve. */
+  get offline(): boolean {
+    return this.seller.offline;
   }
 
   /** The log shows a reserve of this incarnation, which asks for none before it has a ledger. */
@@ -53,14 +58,14 @@ export class Escrow {
 
   /** Null if this kiosk has never asked for a reserve. */
   view(): OwnReserve | null {
-    const { ledger, alone: offline } = this;
+    const { ledger, offline } = this;
     if (ledger.length === 0) return null;
     const { reserve } = this.seller;
     const left = reserve?.items.map(({ event }) => ({ event, n: ledger.unsold(reserve, event).length })) ?? [];
     return { alone: offline, left, unreported: ledger.unreported().map(({ sale }) => sale), reported: this.borrower.reported };
   }
 
-  /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
+  /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
     return this.seller.findRefusal(command);
   }
@@ -93,10 +98,10 @@ export class Escrow {
   }
 
   onApplied(command: Command, result: CommandResult): void {
-    if (result.ok || result.reason !== 'lent') this.seller.onAnswered(command.requestId);
+    if (result.ok || result.reason !== 'lent') this.seller.onResult(command.requestId);
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    if (this.ledger.length > 0 && NEEDED_ALONE.has(command.op)) this.deps.tell({ type: 'save-commit-index' });
+    if (this.ledger.length > 0 && NEEDED_OFFLINE.has(command.op)) this.deps.tell({ type: 'save-commit-index' });
     this.isDue ||= !result.ok || result.op !== 'buy';
   }
 

@@ -1,6 +1,8 @@
 export { TICK_MS } from '../paxos';
 export { COMMAND_TRAITS, type EngineView } from './consensus';
-export type { Effect, EngineConfig, Event, Stop } from './effects';
+export type { Effect, EngineConfig, Event, Outcome, Stop } from './effects';
 export { Engine } from './engine';
-export type { Escrow } from './escrow';
+export { isOtherLog } from './otherLogs';
+export { NO_MAJORITY_MS } from './pendingRequests';
 export { ENGINE_RULES, type EngineRules } from './rules';
+export { DISK_SILENT_MS, recoveryTime } from './splitBrainGuard';

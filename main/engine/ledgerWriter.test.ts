@@ -5,16 +5,16 @@ it('runs one write at a time, and answers each sale only after its own write', (
   const rig = new Rig();
   rig.wait(500);
   for (const id of ['a', 'b']) rig.ask(order(id));
-  expect([rig.records.length, rig.answers.length]).toEqual([1, 0]);
+  expect([rig.records.length, rig.results.length]).toEqual([1, 0]);
   rig.sync();
-  expect([rig.records.length, rig.answers.length]).toEqual([2, 1]);
+  expect([rig.records.length, rig.results.length]).toEqual([2, 1]);
   rig.sync();
-  expect(rig.answers).toHaveLength(2);
+  expect(rig.results).toHaveLength(2);
 });
 
 it('marks a sale as in flight before it is written, and lets a repeat wait for that write', () => {
   const rig = new Rig();
   rig.wait(500);
   for (const id of ['a', 'a']) rig.ask(order(id));
-  expect(rig.effects.map(({ type }) => type)).toEqual(['departed', 'record', 'departed']);
+  expect([rig.inFlight, rig.records.length, rig.results]).toEqual([['a', 'a'], 1, []]);
 });

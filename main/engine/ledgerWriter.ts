@@ -2,19 +2,21 @@ import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { Ledger } from '../tickets';
-import type { ReserveDeps } from './reserveDeps';
+import type { EngineDeps } from './effects';
+import type { PendingRequests } from './pendingRequests';
 
-/** The one writer of the ledger. It holds back every answer until the records before it are durable. One write runs at a time. */
+/** The one writer of the ledger. It holds back every response until the records before it are durable. One write runs at a time. */
 export class LedgerWriter {
   /** Number of durable records. */
   durable: number;
   private writing = 0;
   private waiting: LedgerRecord[] = [];
-  private answers: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
+  private responses: { readonly command: Command; readonly result: CommandResult; readonly after: number }[] = [];
 
   constructor(
-    private readonly deps: ReserveDeps,
+    private readonly deps: EngineDeps,
     readonly ledger: Ledger,
+    private readonly requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult'>,
   ) {
     this.durable = ledger.length;
   }
@@ -24,10 +26,11 @@ export class LedgerWriter {
     this.waiting.push(record);
   }
 
-  answer(command: Command, result: CommandResult): void {
+  /** Responds to a command once everything written so far is durable. */
+  respond(command: Command, result: CommandResult): void {
     // If the disk hangs, the client must not hear "not sold".
-    this.deps.emit({ type: 'departed', id: command.requestId });
-    this.answers.push({ command, result, after: this.ledger.length });
+    this.requests.onInFlight(command.requestId);
+    this.responses.push({ command, result, after: this.ledger.length });
   }
 
   onRecorded(): void {
@@ -35,12 +38,12 @@ export class LedgerWriter {
     this.writing = 0;
   }
 
-  /** Gives the answers that are due, and starts the next write. */
+  /** Gives the responses that are due, and starts the next write. */
   flush(): void {
     const { rules, emit } = this.deps;
-    while (this.answers.length > 0 && rules.mayAnswer(this.answers[0]!.after, this.durable)) {
-      const { command, result } = this.answers.shift()!;
-      emit({ type: 'answered', command, result });
+    while (this.responses.length > 0 && rules.mayAnswer(this.responses[0]!.after, this.durable)) {
+      const { command, result } = this.responses.shift()!;
+      this.requests.onLedgerResult(command, result);
     }
     if (this.writing > 0 || this.waiting.length === 0) return;
     emit({ type: 'record', records: this.waiting });

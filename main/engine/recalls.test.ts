@@ -15,7 +15,7 @@ function recalling(): Rig {
 
 it('keeps a request in flight, also after its client has left, and tries again when the reserve is back', () => {
   const rig = recalling();
-  expect(rig.effects).toEqual([{ type: 'departed', id: 'a' }]);
+  expect([rig.inFlight, rig.effects]).toEqual([['a'], []]);
   expect(rig.ask(order('a'))).toBe(true);
   rig.step({ type: 'withdraw', requestId: 'a' });
   expect(rig.escrow.pending([])).toEqual([order('a')]);
@@ -41,7 +41,7 @@ it('does not try again what was cancelled meanwhile', () => {
 
 it('gives up the reserve of a running kiosk only after ten seconds with a leader', () => {
   const rig = recalling();
-  rig.config.maySellOffline = () => false;
+  rig.guard.maySellOffline = false;
   rig.wait(60_000);
   rig.connect();
   rig.apply();

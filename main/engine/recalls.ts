@@ -4,7 +4,8 @@ import type { RequestId } from '../../shared/commands/fields';
 import type { Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';
 import type { Ledger, Recalling } from '../tickets';
-import type { ReserveDeps } from './reserveDeps';
+import type { EngineDeps } from './effects';
+import type { PendingRequests } from './pendingRequests';
 
 /** A command waits this long for the reserve of a kiosk that is not reached. */
 const RECALL_MS = 1_000;
@@ -12,24 +13,25 @@ const RECALL_MS = 1_000;
 const PATIENCE_MS = 10_000;
 
 interface Recall {
-  /** The last try. */
+  /** The last attempt. */
   command: Recalling;
   startedAt: Millis;
-  /** The reserves that the last try recalled, and when; null while a try is under way. */
+  /** The reserves that the last attempt recalled, and when; null while an attempt is in flight. */
   awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
 }
 
-/** Tries this kiosk's commands again after the result `lent`, until the log has a final answer. */
+/** Tries this kiosk's commands again after the result `lent`, until the log has a final result. */
 export class Recalls {
-  /** Unanswered commands that may get that result, and whether they have left this kiosk. */
+  /** The pending commands that may get that result, and whether they have left this kiosk. */
   private readonly asked = new Map<RequestId, { readonly command: Recalling; inFlight: boolean }>();
   private readonly recalls = new Map<RequestId, Recall>();
   /** Reserves that did not come back within PATIENCE_MS. The next customers do not wait that long again. */
   private readonly stuck = new Set<string>();
 
   constructor(
-    private readonly deps: ReserveDeps,
+    private readonly deps: EngineDeps,
     private readonly ledger: Ledger,
+    private readonly requests: Pick<PendingRequests, 'onInFlight'>,
   ) {
     for (const command of deps.replica.view(0).pending) {
       this.intercepts(command);
@@ -42,7 +44,7 @@ export class Recalls {
     return [...this.recalls.values()].map(({ command }) => command);
   }
 
-  /** A client gives a command. @returns true if the replica must not get it, because it is being tried already */
+  /** Sees a client's command. Returns true if the replica must not get it, because it is already being retried. */
   intercepts(command: Command): boolean {
     const mayRecall = command.op === 'buy' || command.op === 'hold' || (command.op === 'change' && command.change.kind === 'remove');
     if (mayRecall && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, inFlight: false });
@@ -104,9 +106,9 @@ export class Recalls {
     const command = this.asked.get(id)?.command;
     if (command === undefined) return;
     const now = this.deps.now();
-    // The result may be that of another kiosk's try. From here on this one may take effect, too.
+    // The result may be that of another kiosk's attempt. From here on this one may take effect, too.
     this.onInFlight(id);
-    this.deps.emit({ type: 'departed', id });
+    this.requests.onInFlight(id);
     this.recalls.set(id, { command, startedAt: now, ...this.recalls.get(id), awaited: { reserves, since: now } });
   }
 
@@ -123,7 +125,7 @@ export class Recalls {
     const isDue = (someAreBack && noMoreWillCome) || now() - awaited.since >= RECALL_MS;
     if (!isDue) return;
     const without = waited >= RECALL_MS ? away : [];
-    // With the same `at`, the leader would drop it as a copy of the last try.
+    // With the same `at`, the leader would drop it as a copy of the last attempt.
     recall.command = { ...command, at: command.at + 1, without: without.map(({ id }) => id) };
     recall.awaited = null;
     tell({ type: 'withdraw', requestId: command.requestId });

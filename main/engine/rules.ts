@@ -1,6 +1,7 @@
+import type { KioskId } from '../../shared/ballot';
 import { type Lsn, RULES, type Rules } from '../paxos';
 
-/** The decisions about the disk that safety depends on. Tests replace one at a time with a wrong one and must catch it. */
+/** The decisions of the engine that safety depends on. Tests replace one at a time with a wrong one and must catch it. */
 export interface EngineRules extends Rules {
   /** Whether a message that depends on all records up to `after` may leave: only once they are durable. */
   mayLeave(after: Lsn, durable: Lsn): boolean;
@@ -12,6 +13,10 @@ export interface EngineRules extends Rules {
   maySettle(written: number, durable: number): boolean;
   /** Whether a kiosk may end a reserve of which its ledger may lack sales: only if no numbers are left that this would free. */
   mayEndLost(isEmpty: boolean): boolean;
+  /** Whether a client may be told that nothing was done: only if its command is not in flight. */
+  mayRefuse(isInFlight: boolean): boolean;
+  /** Whether this kiosk must stop selling, even from its reserve, because these members have another state and no side has a majority. */
+  isDisputed(by: readonly KioskId[]): boolean;
 }
 
 export const ENGINE_RULES: EngineRules = {
@@ -21,4 +26,6 @@ export const ENGINE_RULES: EngineRules = {
   mayAnswer: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
   mayEndLost: (isEmpty) => isEmpty,
+  mayRefuse: (isInFlight) => !isInFlight,
+  isDisputed: (by) => by.length > 0,
 };

@@ -6,21 +6,22 @@ describe('an offline kiosk', () => {
   it('sells a request once, and withdraws it from the log', () => {
     const rig = new Rig();
     for (const id of ['a', 'a', 'b']) rig.sell(id);
-    expect(rig.answers).toMatchObject([1, 1, 2].map((number) => ({ items: [{ tickets: [number] }] })));
+    expect(rig.results).toMatchObject([1, 1, 2].map((number) => ({ items: [{ tickets: [number] }] })));
     expect(rig.inputs).toEqual(['a', 'b'].map((requestId) => ({ type: 'withdraw', requestId })));
   });
 
   it('closes its reserve at a fence, so that it sells nothing even if the fence is lost', () => {
     const rig = new Rig();
-    rig.config.isFenced = () => true;
+    rig.fences.isFenced = true;
     rig.wait(500);
-    rig.config.isFenced = () => false;
+    rig.fences.isFenced = false;
     rig.sell('a');
     expect(rig.records).toEqual([{ t: 'closed', reserve: RESERVE }]);
   });
 
   it.each<[string, (rig: Rig) => unknown]>([
-    ['it is fenced', ({ config }) => Object.assign(config, { maySellOffline: () => false })],
+    ['it is fenced', ({ guard }) => Object.assign(guard, { maySellOffline: false })],
+    ['its clock is known to be wrong', ({ config }) => Object.assign(config, { isClockEarly: () => true })],
     [
       'the certificate of its reserve is revoked',
       ({ config }) => Object.assign(config, { certificate: () => 'B', isRevoked: (serial: string) => serial === 'A' }),
@@ -36,7 +37,7 @@ describe('an offline kiosk', () => {
     arrange(rig);
     rig.sell('a');
     expect(rig.records).toEqual([]);
-    expect(rig.escrow.alone).toBe(false);
+    expect(rig.escrow.offline).toBe(false);
   });
 
   it.each<[string, (rig: Rig) => unknown]>([
@@ -85,7 +86,7 @@ describe('an unreported sale', () => {
     const rig = new Rig();
     rig.sell('a');
     expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
-    expect(rig.answers[1]).toMatchObject({ said: { code: 'sold_alone' } });
+    expect(rig.results[1]).toMatchObject({ said: { code: 'sold_alone' } });
   });
 
   it.each([
@@ -111,5 +112,5 @@ it("a cancel of an offline sale does not hit another kiosk's sale with the same 
   rig.sync();
   rig.apply();
   expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);
-  expect(rig.answers[1]).toMatchObject({ said: { code: 'sold_alone' } });
+  expect(rig.results[1]).toMatchObject({ said: { code: 'sold_alone' } });
 });

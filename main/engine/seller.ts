@@ -5,11 +5,14 @@ import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/res
 import { messageFields } from '../../shared/i18n/messages';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';
 import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
+import type { EngineDeps } from './effects';
+import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
-import type { ReserveDeps } from './reserveDeps';
+import type { Recalls } from './recalls';
+import type { SplitBrainGuard } from './splitBrainGuard';
 
 /** A buy waits until the kiosk has been without a leader for this long. It is less than the time after which a client hears `no_majority`. */
-const ALONE_MS = 500;
+const OFFLINE_MS = 500;
 /** A kiosk that reaches a majority waits this long for the election. */
 const ELECTION_MS = 2_000;
 
@@ -24,13 +27,15 @@ export class Seller {
   /** If this machine's clock was wrong then: the site's time minus the monotonic clock. */
   private epoch: number | null = null;
   private readonly ledger: Ledger;
-  /** Requests that were open when this run began. An earlier run may have answered them, so they are never sold alone. */
+  /** Requests that were open when this run began. An earlier run may have responded to them, so they are never sold offline. */
   private readonly inherited: ReadonlySet<RequestId>;
 
   constructor(
-    private readonly deps: ReserveDeps,
+    private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
-    private readonly isInFlight: (id: RequestId) => boolean,
+    private readonly recalls: Recalls,
+    private readonly guard: Pick<SplitBrainGuard, 'maySellOffline'>,
+    private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = writer.ledger;
     this.inherited = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
@@ -45,11 +50,11 @@ export class Seller {
     return tickets().isMember(incarnation) && !config.isRevoked(reserve.certificate) ? reserve : null;
   }
 
-  /** Buys are sold from the reserve. */
-  get alone(): boolean {
+  /** Whether buys are sold from the reserve. */
+  get offline(): boolean {
     const { replica, config } = this.deps;
     if (this.reserve === null || replica.canPropose) return false;
-    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && config.maySellOffline();
+    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && this.guard.maySellOffline && !config.isClockEarly();
   }
 
   /** A client waits until this kiosk's sales are reported. */
@@ -57,13 +62,13 @@ export class Seller {
     return this.waiting.length > 0;
   }
 
-  /** Why a kiosk that sells alone does not sell this; null if it does, or is not alone. */
+  /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
-    const planned = this.alone ? this.plan(command) : null;
+    const planned = this.offline ? this.plan(command) : null;
     return planned !== null && 'ok' in planned ? planned : null;
   }
 
-  /** A client gives a command. @returns true if the replica must not get it now */
+  /** Sees a client's command. Returns true if the replica must not get it now. */
   intercepts(command: Command): boolean {
     const isOwn =
       this.ledger.length > 0 &&
@@ -79,12 +84,12 @@ export class Seller {
     this.waiting = this.waiting.filter(({ requestId }) => requestId !== id);
   }
 
-  /** The log has answered this request. */
-  onAnswered(id: RequestId): void {
+  /** The log has a final result for this request. */
+  onResult(id: RequestId): void {
     this.buys.delete(id);
   }
 
-  /** A snapshot may have answered any buy. */
+  /** A snapshot may hold the result of any buy. */
   onInstalled(): void {
     for (const [id, command] of this.buys) if (this.deps.tickets().answer(command) !== null) this.buys.delete(id);
   }
@@ -97,12 +102,12 @@ export class Seller {
     if (replica.canPropose) {
       this.ledAt = now();
       this.epoch = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
-    } else if (config.isFenced() && this.reserve !== null) {
+    } else if (this.fences.isFenced && this.reserve !== null) {
       // Nobody would notice the loss of the fence's own file, but the ledger has a counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
     this.waiting = this.waiting.filter((command) => !this.handle(command));
-    if (this.leaderlessMs >= ALONE_MS && this.alone) for (const command of this.buys.values()) this.sell(command);
+    if (this.leaderlessMs >= OFFLINE_MS && this.offline) for (const command of this.buys.values()) this.sell(command);
   }
 
   private get leaderlessMs(): Millis {
@@ -124,9 +129,9 @@ export class Seller {
     this.buys.delete(requestId);
     const isBeingCancelled = replica.view(now()).pending.some((other) => cancelledBy(other) === requestId);
     if (isBeingCancelled || this.inherited.has(requestId) || tickets().answer(command) !== null) return;
-    // Give up the try through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
+    // Abandon the attempt through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
     tell({ type: 'withdraw', requestId });
-    this.record(command, { t: 'sale', sale: this.isInFlight(requestId) ? { ...sale, gaveUp: true } : sale });
+    this.record(command, { t: 'sale', sale: this.recalls.isInFlight(requestId) ? { ...sale, gaveUp: true } : sale });
   }
 
   /** @returns false if the command has to wait for the report */
@@ -135,13 +140,13 @@ export class Seller {
     const known = ledger.answer(command);
     const made = this.unreportedIn(command);
     const missed = this.missedBy(command);
-    if (known !== null) writer.answer(command, known);
+    if (known !== null) writer.respond(command, known);
     else if (missed !== null)
-      writer.answer(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...messageFields('sold_alone', missed) });
+      writer.respond(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...messageFields('sold_alone', missed) });
     else if (made === null) deps.tell({ type: 'propose', command });
     else if ((command.op === 'print' || command.op === 'confirm') && !ledger.isClosed(reserveOfSale(made.sale))) {
       const page = ledger.planPage(command, made);
-      if ('ok' in page) writer.answer(command, page);
+      if ('ok' in page) writer.respond(command, page);
       else this.record(command, page);
     } else return false;
     return true;
@@ -149,10 +154,13 @@ export class Seller {
 
   private record(command: Command, record: LedgerRecord): void {
     this.writer.write(record);
-    this.writer.answer(command, this.ledger.answer(command)!);
+    this.writer.respond(command, this.ledger.answer(command)!);
   }
 
-  /** The sale from the reserve that a cancel means and would miss: it can't be reported now, or the log has it under another request id. */
+  /**
+   * Returns the offline sale that a cancel is aimed at but would miss in the log, because the sale can't be reported now or is logged
+   * under another request id. Returns null if there is none.
+   */
   private missedBy(command: Command): string | null {
     const made = command.op === 'cancel' ? this.ledger.ofRequest(command.target) : undefined;
     if (made === undefined) return null;

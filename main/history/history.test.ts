@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { PAGE_BYTES } from '../../shared/constants';
+import type { Driver } from '../kiosk/driver';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
 import { Archive } from '../storage';
@@ -44,17 +45,15 @@ class Keeper {
     readonly archive: Archive,
     readonly history: History,
   ) {
-    this.historyExchange = new HistoryExchange(history, {
+    const driver = {
       now: () => this.now,
-      send: (_to, message) => this.sent.push(message),
-      responseMs: () => 0,
-      source: () => 2,
-      onFirstSlot: (slot) => {
-        this.firstSlot = slot;
-      },
-      onFault: (error) => this.faults.push(error),
-      log: (line) => this.words.push(line),
-    });
+      engine: { responseMs: () => 0 },
+      view: () => ({ peers: [{ kiosk: 2, firstSlot: 1, applied: 1 }] }),
+      input: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
+      fail: (error: Error) => this.faults.push(error),
+    };
+    const links = { send: (_to: number, message: Message) => this.sent.push(message) };
+    this.historyExchange = new HistoryExchange(history, driver as unknown as Driver, links, (line) => this.words.push(line));
   }
 
   /** @param base the snapshot that it stands on */

@@ -1,13 +1,13 @@
-import type { LogEntryView } from '../../shared/api/responses';
-import type { Slot } from '../../shared/ballot';
+import { z } from 'zod';
+import type { CommandResult, LogEntryView } from '../../shared/api/responses';
+import { ballotSchema, type Slot, slotSchema } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
-import { commandsIn } from '../log/values';
+import { commandsIn, valueSchema } from '../log/values';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';
-import { readHistoryPage } from './page';
 
 /** Page size for reading, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
@@ -180,4 +180,22 @@ function itemsIn({
   result: { sales = [], lent = [], freed = [] },
 }: LogEntryView['commands'][number]): readonly { readonly event: string }[] {
   return [...items, ...sales.flatMap((sale) => sale.items), ...lent, ...freed];
+}
+
+const entrySchema = z.strictObject({
+  slot: slotSchema,
+  ballot: ballotSchema,
+  value: valueSchema,
+  /** Only the outline is checked here. The caller checks the chain of hashes, which covers the results. */
+  results: z.array(z.looseObject({ ok: z.boolean(), op: z.string() })),
+  hash: z.string().length(64),
+});
+
+/** Returns the entries of a page if they are valid and consecutive, and otherwise null. */
+function readHistoryPage(message: Extract<Message, { t: 'history-page' }>): readonly AppliedEntry[] | null {
+  const parsed = z.array(entrySchema).safeParse(message.entries);
+  if (!parsed.success) return null;
+  const [first] = parsed.data;
+  if (first === undefined || !parsed.data.every(({ slot }, index) => slot === first.slot + index)) return null;
+  return parsed.data.map((entry) => ({ ...entry, results: entry.results as unknown as CommandResult[] }));
 }

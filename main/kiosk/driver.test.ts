@@ -9,13 +9,18 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { ALPHA } from '../paxos';
 import { Tickets } from '../tickets';
-import { Driver, type DriverDeps } from './driver';
+import { Driver, type DriverListener } from './driver';
 
 const MEMBER = { kiosk: 1, incarnation: '00000000000000a1', name: 'North', host: '127.0.0.1', port: 7401, priority: 0 };
 
+const nothing = async () => {};
+const STORE = { append: nothing, checkpoint: nothing, record: nothing, saveSnapshot: nothing };
+const HISTORY = { flush: nothing };
+const TIMEOUT_MS = 5_000;
+
 let driver: Driver | null = null;
 afterEach(() => {
-  driver?.end();
+  driver?.halt();
   vi.useRealTimers();
 });
 
@@ -35,9 +40,7 @@ async function founded() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const applied: AppliedEntry[] = [];
   const stops: Stop[] = [];
-  const fail = (error: Error) => {
-    throw error;
-  };
+  const faults: Error[] = [];
   const engine = new Engine(
     {
       self: MEMBER,
@@ -57,26 +60,24 @@ async function founded() {
       snapshotCommands: 1_000,
       certificate: () => '',
       isRevoked: () => false,
-      maySellOffline: () => true,
-      isFenced: () => false,
+      isClockEarly: () => false,
+      // This is a file, so nothing can be written in it.
+      dataFolder: import.meta.filename,
       application: (snapshot) => new Tickets(snapshot),
     },
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );
-  const made = new Driver(engine, {
-    now: () => performance.now(),
-    append: async () => {},
-    checkpoint: async () => {},
-    record: async () => {},
-    saveSnapshot: async () => {},
-    execute: (effect) => {
+  const made = new Driver(engine, STORE, HISTORY, {
+    onEffect: (effect) => {
       if (effect.type === 'applied') applied.push(effect.entry);
       if (effect.type === 'stop') stops.push(effect.why);
     },
     onPace: () => {},
-    onSettled: () => {},
-    onFault: fail,
-    onFatal: fail,
+    onStep: () => {},
+    onFault: (error) => faults.push(error),
+    onFatal: (error) => {
+      throw error;
+    },
   });
   driver = made;
   await expect
@@ -88,34 +89,54 @@ async function founded() {
   const before = applied.length;
   /** The request ids in each slot since then. */
   const slots = () => applied.slice(before).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
-  return { driver: made, slots, stops };
+  return { driver: made, slots, stops, faults };
 }
 
 describe('commands', () => {
   it('enter the log at once if alone; several at a time wait a turn for more', async () => {
     const { driver, slots } = await founded();
-    driver.propose(buy('a'));
+    void driver.request(buy('a'), TIMEOUT_MS);
     await turns();
     expect(slots()).toEqual([['a']]);
-    driver.propose(buy('b'));
-    driver.propose(buy('c'));
+    void driver.request(buy('b'), TIMEOUT_MS);
+    void driver.request(buy('c'), TIMEOUT_MS);
     await turn();
-    driver.propose(buy('d'));
+    void driver.request(buy('d'), TIMEOUT_MS);
     await turns();
     expect(slots()).toEqual([['a'], ['b', 'c', 'd']]);
   });
 
   it('are not proposed if they are withdrawn while they wait', async () => {
     const { driver, slots } = await founded();
-    driver.propose(buy('a'));
-    driver.propose(buy('b'));
+    void driver.request(buy('a'), TIMEOUT_MS);
+    void driver.request(buy('b'), TIMEOUT_MS);
     await turn();
-    driver.propose(buy('c'));
+    void driver.request(buy('c'), TIMEOUT_MS);
     driver.input({ type: 'withdraw', requestId: 'c' });
-    driver.propose(buy('d'));
+    void driver.request(buy('d'), TIMEOUT_MS);
     await turns();
     expect(slots()).toEqual([['a', 'b'], ['d']]);
   });
+});
+
+it('clients get a response when the kiosk fails, and afterwards', async () => {
+  const { driver, slots } = await founded();
+  const waiting = driver.request(buy('a'), TIMEOUT_MS);
+  driver.fail(new Error('disk full'));
+  expect(await Promise.all([waiting, driver.request(buy('b'), TIMEOUT_MS), driver.confirm()])).toEqual([
+    { kind: 'faulty' },
+    { kind: 'faulty' },
+    false,
+  ]);
+  expect(slots()).toEqual([]);
+});
+
+it('a fence that cannot be written fails the kiosk', async () => {
+  const { driver, faults } = await founded();
+  driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
+  await driver.flushFences();
+  expect(faults).toHaveLength(1);
+  expect([driver.engine.fences.isFenced, driver.engine.fences.removedFrom]).toEqual([true, null]);
 });
 
 it('a kiosk stops once a peer says that its log has commands of a newer version', async () => {
@@ -130,7 +151,7 @@ it('a kiosk stops once a peer says that its log has commands of a newer version'
 });
 
 /** A driver whose engine returns these effects at the first tick, and none later. */
-function told(effects: readonly Effect[], deps: Partial<DriverDeps> = {}) {
+function scripted(effects: readonly Effect[], store: Partial<typeof STORE> = {}, listener: Partial<DriverListener> = {}) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const events: Event['type'][] = [];
   const engine = {
@@ -141,19 +162,13 @@ function told(effects: readonly Effect[], deps: Partial<DriverDeps> = {}) {
     },
   };
   const faults: string[] = [];
-  const nothing = async () => {};
-  const made = new Driver(engine as unknown as Engine, {
-    now: () => 0,
-    append: nothing,
-    checkpoint: nothing,
-    record: async () => {},
-    saveSnapshot: nothing,
-    execute: () => {},
+  const made = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
+    onEffect: () => {},
     onPace: () => {},
-    onSettled: () => {},
+    onStep: () => {},
     onFault: ({ message }) => faults.push(message),
     onFatal: ({ message }) => faults.push(message),
-    ...deps,
+    ...listener,
   });
   driver = made;
   vi.advanceTimersByTime(TICK_MS);
@@ -164,27 +179,27 @@ describe('a driver', () => {
   const full = () => Promise.reject(new Error('disk full'));
   const snapshot = { slot: 1, hash: '', parts: [] };
 
-  it.each<[string, Effect, Partial<DriverDeps>]>([
+  it.each<[string, Effect, Partial<typeof STORE>]>([
     ['an append', { type: 'append', records: [], checkpoint: false }, { append: full }],
     ['a checkpoint', { type: 'append', records: [], checkpoint: true }, { checkpoint: full }],
     ['a snapshot', { type: 'save', snapshot }, { saveSnapshot: full }],
-  ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, deps) => {
-    const { events, faults } = told([effect], deps);
+  ])('reports a disk fault and ends if %s fails, and never reports it as durable', async (_, effect, store) => {
+    const { events, faults } = scripted([effect], store);
     await turn();
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(faults).toEqual(['disk full']);
-    expect(events).toEqual(['tick']);
+    expect(events).toEqual(['tick', 'halt']);
   });
 
   it('gives no events to a stopped engine', () => {
-    const { events } = told([{ type: 'stop', why: { kind: 'too_old', version: 2 } }]);
+    const { events } = scripted([{ type: 'stop', why: { kind: 'too_old', version: 2 } }]);
     vi.advanceTimersByTime(10 * TICK_MS);
     expect(events).toEqual(['tick']);
   });
 
   it('ticks slowly on a quiet site, and reports a change of the pace', () => {
     const onPace = vi.fn();
-    const { engine, events } = told([], { onPace });
+    const { engine, events } = scripted([], {}, { onPace });
     engine.tickMs = 10 * TICK_MS;
     vi.advanceTimersByTime(TICK_MS);
     expect(onPace).toHaveBeenCalledOnce();

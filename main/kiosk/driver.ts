@@ -1,148 +1,227 @@
+import { randomBytes } from 'node:crypto';
 import type { Command } from '../../shared/commands';
-import type { LedgerRecord } from '../../shared/domain/reserves';
-import { type Effect, type Engine, type Event, TICK_MS } from '../engine';
-import type { JournalRecord } from '../log/journal';
-import type { Snapshot } from '../log/snapshot';
-import { CROWD, CROWD_MAX } from './timing';
+import type { RequestId } from '../../shared/commands/fields';
+import type { FencesByKind } from '../../shared/domain/fences';
+import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
+import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../engine';
+import type { History } from '../history/history';
+import { type Store, writeFences } from '../storage';
 
-export interface DriverDeps {
-  /** Milliseconds of a monotonic clock. */
-  readonly now: () => number;
-  /** Resolves when the records are durable. After a rejection this kiosk never votes again. */
-  readonly append: (records: readonly JournalRecord[]) => Promise<void>;
-  /** Like `append`, and then deletes the journal records that the newest snapshot replaces. */
-  readonly checkpoint: (records: readonly JournalRecord[]) => Promise<void>;
-  /** Like `append`, for the ledger. */
-  readonly record: (records: readonly LedgerRecord[]) => Promise<void>;
-  /** Resolves when the snapshot is durable, and the history up to it. */
-  readonly saveSnapshot: (snapshot: Snapshot) => Promise<void>;
-  /** Carries out all effects except disk writes. */
-  readonly execute: (effect: Exclude<Effect, { type: 'append' | 'record' | 'save' }>) => void;
-  /** The site became quiet, or is in use again. */
-  readonly onPace: () => void;
-  /** Called when all effects of an event have been carried out. */
-  readonly onSettled: () => void;
-  /** The disk failed. The engine has stopped. */
-  readonly onFault: (error: Error) => void;
-  /** An invariant is broken: this process must end. */
-  readonly onFatal: (error: Error) => void;
+/** The default time limit of a read. Without a leader it ends sooner, after `NO_MAJORITY_MS`. */
+const CONFIRM_MS = 5_000;
+/** If this many requests arrive in one turn of the event loop, the driver waits another turn for more, up to `BATCH_MAX`. */
+const BATCH_MIN = 2;
+const BATCH_MAX = 256;
+
+/** The effects that the driver leaves to its kiosk. */
+export type KioskEffect = Extract<Effect, { type: 'send' | 'applied' | 'installed' | 'log' | 'stop' }>;
+
+export interface DriverListener {
+  onEffect(effect: KioskEffect): void;
+  /** All effects of a step have been executed. */
+  onStep(): void;
+  /** The site has become quiet, or is in use again. */
+  onPace(): void;
+  /** The kiosk has failed, and the engine has halted. This is called at most once. */
+  onFault(error: Error): void;
+  /** An invariant is broken, so this process must end. */
+  onFatal(error: Error): void;
 }
 
-/** Runs the engine on a real clock and a real disk. */
+/** Runs the engine on a real clock and a real disk, and turns its responses into promises. */
 export class Driver {
-  private clock: NodeJS.Timeout;
-  private tickMs: number;
-  private ended = false;
-  /** New commands that will enter the engine together. */
-  private proposals: Event[] = [];
-  /** Events that arrived while effects were carried out. They wait their turn. */
+  /** The clients that wait for a response, by handle, and those that wait for a read, by id. */
+  private readonly requests = new Map<number, (outcome: Outcome) => void>();
+  private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
+  private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
+  private counter = 0;
+  /** New requests that will enter the engine together. */
+  private batch: Event[] = [];
+  /** Events that arrived while effects were being executed. */
   private readonly queue: (readonly Event[])[] = [];
   private busy = false;
+  private clock: NodeJS.Timeout;
+  private tickMs: number;
+  private fenceWrites = Promise.resolve();
+  /** The engine has stopped, and only its clients still get responses. */
+  private stopped = false;
+  private failed = false;
+  /** The engine has thrown an error, so it gets no events at all. */
+  private broken = false;
 
   constructor(
-    private readonly engine: Engine,
-    private readonly deps: DriverDeps,
+    readonly engine: Engine,
+    private readonly store: Pick<Store, 'append' | 'checkpoint' | 'record' | 'saveSnapshot'>,
+    private readonly history: Pick<History, 'flush'>,
+    private readonly listener: DriverListener,
   ) {
     this.tickMs = engine.tickMs;
     this.clock = this.startClock();
   }
 
-  /** Nobody uses the site. */
+  /** Whether nobody uses the site. */
   get quiet(): boolean {
     return this.tickMs > TICK_MS;
+  }
+
+  /** Returns the engine's time: milliseconds of a monotonic clock. */
+  now(): number {
+    return performance.now();
+  }
+
+  view(): EngineView {
+    return this.engine.view(this.now());
+  }
+
+  /** Gives a client's command to the engine, and resolves with its outcome. Never rejects. */
+  request(command: Command, timeoutMs: number): Promise<Outcome> {
+    this.counter += 1;
+    const handle = this.counter;
+    return new Promise((resolve) => {
+      this.requests.set(handle, resolve);
+      this.batch.push({ type: 'request', handle, command, timeoutMs });
+      // A cancel does not wait for others, because from now on its sale must not be printed.
+      if (command.op === 'cancel') this.step(this.takeBatch());
+      else if (this.batch.length === 1) this.gather(0);
+    });
+  }
+
+  /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. Never rejects. */
+  confirm(timeoutMs = CONFIRM_MS): Promise<boolean> {
+    this.counter += 1;
+    const id = `${this.readPrefix}:${this.counter}`;
+    return new Promise((resolve) => {
+      this.reads.set(id, resolve);
+      this.step([...this.takeBatch(), { type: 'read', id, timeoutMs }]);
+    });
+  }
+
+  /** Gives an event to the engine and executes the effects. Does nothing once the engine has stopped. */
+  input(event: Event): void {
+    if (this.stopped) return;
+    // A tick may time out an earlier attempt of a request that still waits here, so the batch goes first. Messages and disk events
+    // can't do that, and so need not cut a batch short.
+    const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'saved';
+    this.step(mayOvertake ? [event] : [...this.takeBatch(), event]);
+  }
+
+  /** Resolves when the writes of all fences raised so far have ended. Never rejects: a failed write fails the kiosk. */
+  flushFences(): Promise<void> {
+    return this.fenceWrites;
+  }
+
+  /** Fails the kiosk. It never votes again in this run, but stays up to say why. */
+  fail(error: Error): void {
+    if (this.failed) return;
+    this.failed = true;
+    this.halt(describeError(error));
+    this.listener.onFault(error);
+  }
+
+  /** Stops the engine and responds to all clients that wait. @param failure null for an orderly shutdown */
+  halt(failure: LocalizedMessage | null = null): void {
+    this.stop();
+    this.step([{ type: 'halt', failure }, ...this.takeBatch()]);
+  }
+
+  private stop(): void {
+    this.stopped = true;
+    clearInterval(this.clock);
   }
 
   private startClock(): NodeJS.Timeout {
     return setInterval(() => this.input({ type: 'tick' }), this.tickMs);
   }
 
-  /** Gives a client's command to the engine, together with others that arrive now. */
-  propose(command: Command): void {
-    if (this.proposals.push({ type: 'propose', command }) === 1) this.gather(0);
-  }
-
   /**
-   * Collects the commands of one turn of the event loop, so that they share a slot: a slot costs as much as ten commands. If there
-   * are several, waits another turn for more. A single command never waits.
+   * Collects the requests of one turn of the event loop so that they share a slot, because a slot costs as much as ten commands. If
+   * there are several, it waits another turn for more. A single request never waits.
    */
   private gather(before: number): void {
     setImmediate(() => {
-      const { length } = this.proposals;
-      if (length - before >= CROWD && length < CROWD_MAX) this.gather(length);
-      else if (length > 0) this.step(this.takeProposals());
+      const { length } = this.batch;
+      if (length - before >= BATCH_MIN && length < BATCH_MAX) this.gather(length);
+      else if (length > 0) this.step(this.takeBatch());
     });
   }
 
-  /** Gives an event to the engine and carries out the effects. Does nothing once ended. */
-  input(event: Event): void {
-    // The event may be about a command that still waits here, for example withdraw it: then the command goes first. Messages and disk
-    // events are never about one.
-    const mayOvertake = event.type === 'message' || event.type === 'appended' || event.type === 'saved';
-    this.step(mayOvertake ? [event] : [...this.takeProposals(), event]);
-  }
-
-  /** Stops: no more events, no more effects. */
-  end(): void {
-    this.ended = true;
-    clearInterval(this.clock);
-  }
-
-  private takeProposals(): Event[] {
-    const { proposals } = this;
-    this.proposals = [];
-    return proposals;
+  private takeBatch(): Event[] {
+    const { batch } = this;
+    this.batch = [];
+    return batch;
   }
 
   private step(events: readonly Event[]): void {
-    if (this.ended) return;
+    if (this.broken) return;
     this.queue.push(events);
     if (this.busy) return;
     this.busy = true;
     try {
-      for (let turn = this.queue.shift(); turn !== undefined && !this.ended; turn = this.queue.shift())
-        for (const effect of this.engine.step(this.deps.now(), ...turn)) this.execute(effect);
+      for (let turn = this.queue.shift(); turn !== undefined; turn = this.queue.shift())
+        for (const effect of this.engine.step(this.now(), ...turn)) this.execute(effect);
     } catch (error) {
-      this.end();
-      this.deps.onFatal(error as Error);
-      return;
+      this.broken = true;
+      this.stop();
+      this.listener.onFatal(error as Error);
     } finally {
       this.busy = false;
     }
-    if (this.engine.tickMs !== this.tickMs && !this.ended) {
+    if (this.stopped) return;
+    if (this.engine.tickMs !== this.tickMs) {
       this.tickMs = this.engine.tickMs;
       clearInterval(this.clock);
       this.clock = this.startClock();
-      this.deps.onPace();
+      this.listener.onPace();
     }
-    this.deps.onSettled();
+    this.listener.onStep();
   }
 
   private execute(effect: Effect): void {
+    const { store } = this;
     switch (effect.type) {
+      case 'response':
+        this.requests.get(effect.handle)!(effect.outcome);
+        this.requests.delete(effect.handle);
+        return;
+      case 'read-response':
+        this.reads.get(effect.id)!(effect.confirmed);
+        this.reads.delete(effect.id);
+        return;
       case 'append':
-        void this.write(() => (effect.checkpoint ? this.deps.checkpoint(effect.records) : this.deps.append(effect.records)), 'appended');
+        void this.write(() => (effect.checkpoint ? store.checkpoint(effect.records) : store.append(effect.records)), 'appended');
         return;
       case 'record':
-        void this.write(() => this.deps.record(effect.records), 'recorded');
+        void this.write(() => store.record(effect.records), 'recorded');
         return;
       case 'save':
-        void this.write(() => this.deps.saveSnapshot(effect.snapshot), 'saved');
+        // The journal below a snapshot is deleted, so those entries must be in the archive first.
+        void this.write(() => this.history.flush().then(() => store.saveSnapshot(effect.snapshot)), 'saved');
+        return;
+      case 'save-fences':
+        this.saveFences(effect.fences);
         return;
       case 'stop':
-        this.end();
+        this.stop();
     }
-    this.deps.execute(effect);
+    this.listener.onEffect(effect);
   }
 
   private async write(work: () => Promise<void>, then: 'appended' | 'recorded' | 'saved'): Promise<void> {
     try {
       await work();
     } catch (error) {
-      if (this.ended) return;
-      this.end();
-      this.deps.onFault(error as Error);
+      if (!this.stopped) this.fail(error as Error);
       return;
     }
     this.input({ type: then });
+  }
+
+  private saveFences(fences: FencesByKind): void {
+    this.fenceWrites = this.fenceWrites
+      .then(() => writeFences(this.engine.config.dataFolder, fences))
+      .then(
+        () => this.input({ type: 'fences-saved', fences }),
+        (error: Error) => this.fail(error),
+      );
   }
 }

@@ -8,18 +8,12 @@ import type { Store } from '../storage';
 import { Tickets } from '../tickets';
 import { BATCHES_IN_FLIGHT, KEPT_SLOTS, SNAPSHOT_COMMANDS, SNAPSHOT_SLOTS } from './timing';
 
-/** Each run counts its heartbeat rounds from a random multiple of this. One run uses up less in years. */
+/** Each run counts its heartbeat rounds from a random multiple of this. A run would take years to reach the next multiple. */
 const ROUNDS_PER_PROCESS = 2 ** 32;
 const FIRST_ROUND_MAX = 2 ** 20;
 
-/** The engine configuration of a real kiosk. */
-export function engineConfig(
-  files: SiteFiles,
-  self: KioskSpec,
-  { incarnation, rejoins }: Store,
-  maySellOffline: () => boolean,
-  isFenced: () => boolean,
-): EngineConfig {
+/** Returns the engine configuration of a real kiosk. */
+export function engineConfig(files: SiteFiles, self: KioskSpec, { incarnation, rejoins }: Store, dataFolder: string): EngineConfig {
   const { site } = files;
   const { id: kiosk, name, host, port, priority } = self;
   return {
@@ -36,8 +30,8 @@ export function engineConfig(
     bootstrapVersion: COMMANDS_VERSION,
     certificate: () => readSerial(files.credentials.bundle.cert),
     isRevoked: (serial) => files.isRevoked(serial),
-    maySellOffline,
-    isFenced,
+    isClockEarly: () => files.credentials.early,
+    dataFolder,
     keptSlots: KEPT_SLOTS,
     pageBytes: PAGE_BYTES,
     batchesInFlight: BATCHES_IN_FLIGHT,

@@ -1,43 +1,44 @@
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { APP_VERSION } from '../../shared/version';
-import type { Engine, Event } from '../engine';
-import type { Fences } from '../kiosk/fences';
-import type { SplitBrainGuard } from '../kiosk/splitBrainGuard';
-import { ALIVE_MS, NEARBY_AFTER_MS } from '../kiosk/timing';
-import type { Hello, Message } from '../log/messages';
+import { type Engine, isOtherLog } from '../engine';
+import { HistoryExchange } from '../history/exchange';
+import type { History } from '../history/history';
+import type { Driver } from '../kiosk/driver';
+import type { Hello, LogStatus, Message } from '../log/messages';
 import type { Value } from '../log/values';
+import type { Identity } from '../paxos';
 import { type Bundle, readSerial } from '../site/load';
 import type { SiteFiles } from '../site/siteFiles';
 import { ChosenPrinters } from '../status/chosenPrinters';
+import type { ViewFeed } from '../status/viewFeed';
 import { Addresses, listenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions } from './index';
-import { linkRefusal } from './linkRefusal';
+
+/** The search of the local network starts this much later, because other things are more urgent. */
+const NEARBY_AFTER_MS = 500;
+/** A linked kiosk counts as running if it was heard within this time, even on a quiet site. */
+const ALIVE_MS = 3_000;
 
 export interface LinksDeps {
   readonly self: KioskSpec;
-  readonly incarnation: string;
   readonly files: SiteFiles;
+  readonly history: History;
   readonly engine: Engine;
-  readonly splitBrainGuard: SplitBrainGuard;
-  readonly fences: Fences;
-  /** Gives an event to the engine. */
-  readonly input: (event: Event) => void;
-  /** Handles a message that is not for the engine; returns false if it is. */
-  readonly takes: (from: KioskId, message: Message) => boolean;
-  /** The view has changed. */
-  readonly onChange: () => void;
+  readonly driver: Driver;
+  readonly feed: ViewFeed;
   readonly log: (line: string) => void;
 }
 
-/** The links with the other kiosks: their addresses, connections and printers. */
+/** The links with the other kiosks. They carry the engine's messages, pages of the history, and the state of the printers. */
 export class Links {
   readonly addresses: Addresses;
   readonly printers: ChosenPrinters;
+  readonly historyExchange: HistoryExchange;
   private mesh: Mesh | null = null;
   private nearby: Discovery | null = null;
   private finder: NodeJS.Timeout | null = null;
@@ -49,37 +50,38 @@ export class Links {
   private isDouble = false;
 
   constructor(private readonly deps: LinksDeps) {
-    const { self, files, onChange } = deps;
+    const { self, files, history, driver, feed, log } = deps;
     this.addresses = new Addresses(files.site, self.id);
     this.printers = new ChosenPrinters({
       self: self.id,
       linked: () => this.mesh?.linked() ?? [],
       send: (to, message) => this.send(to, message),
-      onChange,
+      onChange: () => feed.changed(),
     });
+    this.historyExchange = new HistoryExchange(history, driver, this, log);
     this.learnMembers();
   }
 
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
-    const { self, files, engine, splitBrainGuard, fences, input, onChange, log } = this.deps;
+    const { self, files, engine, driver, feed, log } = this.deps;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
       hello: this.hello(),
-      news: (to) => ({ ...splitBrainGuard.logStatus, remembers: [...engine.remembers(to)] }),
+      news: (to) => ({ ...engine.guard.logStatus(driver.now()), remembers: [...engine.remembers(to)] }),
       linkRefusal: (hello) => {
         const removedFrom = this.joining.has(hello.kiosk) ? null : engine.fencedFrom(hello);
-        splitBrainGuard.onStatus(hello, hello);
-        return linkRefusal(hello, self.id, splitBrainGuard.logStatus, removedFrom) ?? this.duplicate(hello);
+        this.reportLog(hello, hello);
+        return linkRefusal(hello, self.id, engine.guard.logStatus(driver.now()), removedFrom) ?? this.duplicate(hello);
       },
       isRevoked: (serial) => files.isRevoked(serial),
-      onRemoved: (removedFrom) => fences.raise('removed', { removedFrom }),
+      onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
       onRevoked: () => this.onRevoked(),
       onDouble: () => {
         this.isDouble = true;
-        onChange();
+        feed.changed();
       },
-      onOtherLog: (kiosk, status) => splitBrainGuard.onStatus({ kiosk, incarnation: '' }, status),
+      onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
       listen: { port: self.port, ...(host === undefined ? {} : { host }) },
       tls: files.credentials.bundle,
       peers: this.addresses.peers(),
@@ -88,11 +90,11 @@ export class Links {
       onMessage: (from, message) => {
         // A forwarded addition has the address of the new kiosk, and the leader has to reach it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
-        if (this.printers.onMessage(from.kiosk, message) || this.deps.takes(from.kiosk, message)) return;
-        input({ type: 'message', from, message });
+        if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
+        driver.input({ type: 'message', from, message });
       },
       // The message may mention a fence, so it is logged only when that fence is durable.
-      onRefused: (message) => void fences.flush().then(() => log(message)),
+      onRefused: (message) => void driver.flushFences().then(() => log(message)),
     });
     // If the kiosk failed meanwhile, it stays up without links.
     if (this.closing !== null) await this.mesh.close();
@@ -106,10 +108,10 @@ export class Links {
 
   /** Why this kiosk can't reach the others, if known. */
   get linkError(): LocalizedMessage | null {
-    const { files, fences, self } = this.deps;
+    const { files, engine, self } = this.deps;
     return (
       files.credentials.linkError ??
-      fences.reason ??
+      engine.fences.reason ??
       (this.isDouble ? localized('runs_twice', self.id) : null) ??
       this.mesh?.linkError ??
       null
@@ -175,8 +177,13 @@ export class Links {
   }
 
   private onRevoked(): void {
-    const { fences, self } = this.deps;
-    fences.raise('revoked', { reason: localized('own_certificate_revoked', self.id) });
+    const { driver, self } = this.deps;
+    driver.input({ type: 'fence', kind: 'revoked', cause: { reason: localized('own_certificate_revoked', self.id) } });
+  }
+
+  /** Tells the engine which log a kiosk has. This is deferred, because the mesh is in the middle of a handshake. */
+  private reportLog(from: Identity, status: LogStatus): void {
+    setImmediate(() => this.deps.driver.input({ type: 'handshake', from, status, linked: false }));
   }
 
   private async end(): Promise<void> {
@@ -203,12 +210,13 @@ export class Links {
   }
 
   private connected(hello: Hello): void {
-    const { self, incarnation, splitBrainGuard, input } = this.deps;
+    const { self, engine, driver } = this.deps;
+    const { incarnation } = engine.config.self;
     this.isDouble = false;
     this.dial(this.addresses.fromHello(hello));
-    splitBrainGuard.onLinked(hello);
+    driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((of) => of.kiosk === self.id && of.incarnation === incarnation) ?? null;
-    input({ type: 'connected', peer: { ...hello, remembers } });
+    driver.input({ type: 'connected', peer: { ...hello, remembers } });
     this.printers.connected(hello.kiosk);
   }
 
@@ -217,7 +225,7 @@ export class Links {
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.printers.disconnected(kiosk);
-    this.deps.input({ type: 'disconnected', kiosk });
+    this.deps.driver.input({ type: 'disconnected', kiosk });
   }
 
   /** Loaded later: this is a lot of code, and selling comes first. */
@@ -229,10 +237,30 @@ export class Links {
   }
 
   private hello(): MeshOptions['hello'] {
-    const { self, incarnation, files } = this.deps;
+    const { self, engine, files } = this.deps;
+    const { incarnation } = engine.config.self;
     const { id: kiosk, name, host, port, priority } = self;
     const { site, uid } = files.site;
     const version = { protocol: PROTOCOL_VERSION, version: APP_VERSION, supports: COMMANDS_VERSION };
     return { site, uid, kiosk, incarnation, name, host, port, priority, ...version };
   }
+}
+
+/**
+ * Refuses a link with a kiosk that has another log or was removed from the site. Returns null if it may link.
+ * @param own the log of this kiosk
+ * @param removedFrom the slot at which the other kiosk was removed, or null
+ */
+function linkRefusal(hello: Hello, self: KioskId, own: LogStatus, removedFrom: Slot | null): LinkRefusal | null {
+  if (isOtherLog(hello, own)) {
+    return {
+      message: `since a recovery kiosk ${hello.kiosk} (generation ${hello.generation}) and kiosk ${self} (generation ${own.generation}) have two logs of the site, and only one may be sold from: the kiosk that holds back says what to do`,
+      standing: own,
+    };
+  }
+  if (removedFrom === null) return null;
+  return {
+    message: `kiosk ${hello.kiosk} was removed from the site at slot ${removedFrom}; add it again with add_kiosk ${hello.kiosk}`,
+    removedFrom,
+  };
 }

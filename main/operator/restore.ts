@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
-import { recoveryAfter } from '../kiosk/splitBrainGuard';
+import { recoveryTime } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn, type Member, type Recovery, type Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
@@ -127,7 +127,7 @@ async function writeDataFolder({ data, uid, self, entries, seen }: Restoration):
       kind: 'recovery',
       generation,
       members: [{ ...self, incarnation }],
-      at: recoveryAfter(soldAt),
+      at: recoveryTime(soldAt, Date.now()),
       ...(heldBack.length === 0 ? {} : { heldBack }),
     };
     const ballot: Ballot = { round: round + 1, priority: self.priority, kiosk: self.kiosk, incarnation };

@@ -9,7 +9,7 @@ import { describeError, type LocalizedMessage, localized, messageFields, toMessa
 import { commandView } from '../history/logEntryView';
 import { writeDurably } from '../storage/files';
 import { commandFingerprint } from '../tickets';
-import { refusing } from './handlers/responses';
+import { refusing } from './handlers/submitter';
 
 /** The shortest time from one attempt to the next. */
 export const RETRY_MS = 500;

@@ -8,7 +8,7 @@ import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
 import { batch, event, founding } from '../tickets/fixtures';
-import { refusing, resultResponse } from './handlers/responses';
+import { refusing, resultResponse } from './handlers/submitter';
 import { hashPin, isPin, PinGate } from './pins';
 import { ClerkSession } from './session';
 
@@ -46,17 +46,20 @@ async function make(demo = false) {
   const session = new ClerkSession({
     kiosk: 1,
     demo,
-    tickets: () => tickets,
-    command: (request) => execute({ request }),
-    openCommand: (id) => (OPEN[id] as Command | undefined) ?? null,
-    confirm: async () => {
-      world.catchUp?.();
-      return !world.cutOff;
+    engine: { tickets },
+    requests: { handle: (request) => execute({ request }), openCommand: (id) => (OPEN[id] as Command | undefined) ?? null },
+    driver: {
+      confirm: async () => {
+        world.catchUp?.();
+        return !world.cutOff;
+      },
+      now: () => world.now,
     },
-    onChange: () => {
-      world.changes += 1;
+    feed: {
+      changedUrgently: () => {
+        world.changes += 1;
+      },
     },
-    now: () => world.now,
   });
   const run = async (request: Request, approval: { clerk: string; pin: string } | null = null) => {
     const allowed = await session.check(request, approval);

@@ -2,6 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { activeClerk } from '../../shared/api/access';
 import { isChanging, type Operation, type Request } from '../../shared/api/requests';
 import type { Refusal, Response } from '../../shared/api/responses';
+import type { KioskService } from '../../shared/api/service';
 import type { Approval, SessionView, SignIn } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
@@ -11,7 +12,9 @@ import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
-import type { Tickets } from '../tickets';
+import type { Engine } from '../engine';
+import type { Driver } from '../kiosk/driver';
+import type { ViewFeed } from '../status/viewFeed';
 import { isPin, PinGate } from './pins';
 
 /** Time between two tries to open the demo. */
@@ -21,17 +24,13 @@ export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   /** This is a demo site. */
   readonly demo: boolean;
-  readonly tickets: () => Tickets;
-  /** Carries out a request in the name of the operator. */
-  readonly command: (request: Request) => Promise<Response>;
-  /** Returns a command of this kiosk whose outcome is unknown, or null. */
-  readonly openCommand: (id: string) => Command | null;
-  /** Resolves to true if a majority confirms, after this call, that this kiosk is up to date. */
-  readonly confirm: () => Promise<boolean>;
-  /** A clerk signed in or out, or locked the screen. */
-  readonly onChange: () => void;
-  /** Milliseconds of a monotonic clock. */
-  readonly now: () => number;
+  readonly engine: Pick<Engine, 'tickets'>;
+  readonly driver: Pick<Driver, 'confirm' | 'now'>;
+  readonly feed: Pick<ViewFeed, 'changedUrgently'>;
+  readonly requests: Pick<KioskService, 'handle'> & {
+    /** Returns a command of this kiosk whose outcome is unknown, or null. */
+    openCommand(id: string): Command | null;
+  };
 }
 
 /** The operator may do everything. On a new site without clerks, everybody is the operator. */
@@ -64,7 +63,7 @@ export class ClerkSession {
   private learning = false;
 
   constructor(private readonly deps: ClerkSessionDeps) {
-    this.gate = new PinGate(deps.now);
+    this.gate = new PinGate(() => deps.driver.now());
   }
 
   view(): SessionView {
@@ -88,14 +87,14 @@ export class ClerkSession {
 
   signOut(): void {
     this.signedIn = null;
-    this.deps.onChange();
+    this.deps.feed.changedUrgently();
   }
 
   /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
   lock(): void {
     if (this.signedIn === null) return;
     this.signedIn = { ...this.signedIn, locked: true };
-    this.deps.onChange();
+    this.deps.feed.changedUrgently();
   }
 
   /** Whether the clerk may do this, or a manager allows it with a PIN. */
@@ -127,7 +126,11 @@ export class ClerkSession {
   private needed(request: Request, id: string): Needed {
     const { permission } = findDefinition(request.op);
     if (typeof permission !== 'function') return permission;
-    return permission(request as never, { id, shift: this.findShift(id)?.shift ?? null, openCommand: this.deps.openCommand });
+    return permission(request as never, {
+      id,
+      shift: this.findShift(id)?.shift ?? null,
+      openCommand: (target) => this.deps.requests.openCommand(target),
+    });
   }
 
   /** The first manager of a new site is signed in at once. */
@@ -155,8 +158,8 @@ export class ClerkSession {
    */
   async beginDemo(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
-    const { command } = this.deps;
-    if (this.deps.tickets().clerks.get(id) === undefined) {
+    const command = (request: Request) => this.deps.requests.handle(request, { kind: 'operator' });
+    if (this.deps.engine.tickets.clerks.get(id) === undefined) {
       // All kiosks of the demo use one request id, so only one clerk is created.
       const made = await command({
         op: 'clerk',
@@ -167,34 +170,34 @@ export class ClerkSession {
     }
     if (this.findShift(id) === null && !(await command({ op: 'shift', action: { kind: 'open', float }, clerk: id })).ok) return false;
     this.signedIn ??= { clerk: id, pinKey: this.pinKey(id), locked: false };
-    this.deps.onChange();
+    this.deps.feed.changedUrgently();
     return true;
   }
 
   private get clerks(): readonly Clerk[] {
-    return this.deps.tickets().clerks.all();
+    return this.deps.engine.tickets.clerks.all();
   }
 
   private findShift(clerk: string): ShiftView | null {
-    return this.deps.tickets().shifts.findOpen(this.deps.kiosk, clerk);
+    return this.deps.engine.tickets.shifts.findOpen(this.deps.kiosk, clerk);
   }
 
   /** A refusal if the request moves cash and this clerk has no open drawer here. */
   private drawerRefusal(request: Request, { id, name }: ClerkView): Refusal | null {
     if ((request.op !== 'buy' && request.op !== 'void') || this.findShift(id) !== null) return null;
     if (request.op === 'buy') return refused(request, 'no_shift', messageFields('drawer_closed', name));
-    const sale = this.deps.tickets().sale(request.sale);
+    const sale = this.deps.engine.tickets.sale(request.sale);
     const cash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
     return cash ? refused(request, 'no_shift', messageFields('cash_back_drawer', name)) : null;
   }
 
   private pinKey(clerk: string): string | undefined {
-    return this.deps.tickets().clerks.get(clerk)?.pin.key;
+    return this.deps.engine.tickets.clerks.get(clerk)?.pin.key;
   }
 
   private enter(clerk: string): void {
     this.signedIn = { clerk, pinKey: this.pinKey(clerk), locked: false };
-    this.deps.onChange();
+    this.deps.feed.changedUrgently();
   }
 
   /** No clerks are known here, but the site may have some. */
@@ -211,7 +214,7 @@ export class ClerkSession {
 
   /** Whether the whole site has no clerks, not only the log known here. */
   private async isNew(): Promise<boolean> {
-    this.knownToBeNew ||= (await this.deps.confirm()) && this.clerks.length === 0;
+    this.knownToBeNew ||= (await this.deps.driver.confirm()) && this.clerks.length === 0;
     return this.knownToBeNew && this.clerks.length === 0;
   }
 
@@ -223,7 +226,7 @@ export class ClerkSession {
   }
 
   private async judge(id: string, pin: string): Promise<SignIn> {
-    const clerk = this.deps.tickets().clerks.get(id);
+    const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
     const waiting = this.gate.waitMs(id);
     if (waiting > 0) return tooManyTries(waiting);
@@ -238,7 +241,7 @@ export class ClerkSession {
     if (approval === null) return { ...refused(request, 'not_permitted', messageFields('not_permitted', needed)), needs: needed };
     const checked = await this.checkPin(approval.clerk, approval.pin);
     if (!checked.ok) return refused(request, 'wrong_pin', checked);
-    if (this.deps.tickets().clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
+    if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(needed) !== true)
       return refused(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
     return { request, approver: approval.clerk };
   }

@@ -2,6 +2,7 @@ import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { canonicalJson } from '../../shared/hash';
+import type { Outcome } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -41,6 +42,8 @@ export class Checker {
   private readonly ownBallots = new Map<string, object>();
   private readonly owners = new Map<string, string>();
   private readonly effects = new Map<string, { readonly slot: number; readonly result: CommandResult }>();
+  /** For each request id, the number of attempts whose clients have not been told that nothing was done. */
+  private readonly attempts = new Map<string, number>();
   private readonly acknowledged = new Map<string, string>();
   /** The slot up to which each incarnation has the log on disk as chosen. */
   private readonly heldAsChosen = new Map<string, number>();
@@ -55,6 +58,8 @@ export class Checker {
   private readonly undone = new Set<string>();
   /** Requests of the sales whose payment was corrected. */
   private readonly repaid = new Set<string>();
+  /** The requests whose command is in the log, or whose offline sale is. */
+  private readonly executed = new Set<string>();
   private highestAcknowledged = 0;
 
   get length(): number {
@@ -217,8 +222,31 @@ export class Checker {
     );
   }
 
-  /** A client got the final answer to its request. */
-  onResponse(command: Command, result: CommandResult): void {
+  /** A client makes an attempt. */
+  onRequest({ requestId }: Command): void {
+    this.attempts.set(requestId, (this.attempts.get(requestId) ?? 0) + 1);
+  }
+
+  /** A client is told the outcome of its attempt. */
+  onResponse(kiosk: SimulatedKiosk, command: Command, outcome: Outcome): void {
+    const { requestId } = command;
+    if (outcome.kind === 'applied') {
+      if (outcome.fromLedger) this.reserves.onLedgerResult(kiosk, command, outcome.result);
+      else this.checkResult(command, outcome.result);
+    } else if (outcome.kind !== 'timeout') {
+      this.attempts.set(requestId, this.attempts.get(requestId)! - 1);
+      if (this.executed.has(requestId)) this.checkNotRefused(requestId);
+    }
+  }
+
+  /** A request must not take effect if all of its clients were told that nothing was done, whichever comes first. */
+  private checkNotRefused(requestId: string): void {
+    this.executed.add(requestId);
+    demand(this.attempts.get(requestId) !== 0, 'nothing was done', `${requestId} takes effect, but its client was told that it would not`);
+  }
+
+  /** A client must get the result that the log has for its request. */
+  private checkResult(command: Command, result: CommandResult): void {
     // Such a request may have two sales, and so two answers.
     if (this.reserves.requests.has(command.requestId)) return;
     const effect = this.effects.get(command.requestId);
@@ -367,6 +395,8 @@ export class Checker {
     for (const [index, command] of commandsIn(value).entries()) {
       const result = results[index]!;
       if (result.duplicate) continue;
+      this.checkNotRefused(command.requestId);
+      if (command.op === 'settle') for (const { requestId } of command.sales) this.checkNotRefused(requestId);
       this.reserves.enter(command, result);
       if (command.op === 'lend' || command.op === 'settle' || (!result.ok && result.reason === 'lent')) continue;
       demand(
@@ -375,6 +405,8 @@ export class Checker {
         `${command.requestId} takes effect in slot ${this.effects.get(command.requestId)?.slot} and again in slot ${slot}`,
       );
       this.effects.set(command.requestId, { slot, result });
+      // Every response must equal this one.
+      this.acknowledged.set(command.requestId, canonicalJson(result));
       this.books.enter(command, result);
       if (result.ok && result.op === 'payment') this.corrected(this.requestOf(result.sale));
       if (!result.ok || (result.op !== 'buy' && result.op !== 'cancel' && result.op !== 'void')) continue;

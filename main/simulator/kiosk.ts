@@ -1,6 +1,5 @@
-import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
+import type { FencesByKind } from '../../shared/domain/fences';
 import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Stop } from '../engine';
@@ -44,9 +43,8 @@ export interface KioskPorts {
   readonly send: (from: SimulatedKiosk, to: KioskId, message: Message) => void;
   readonly onApplied: (kiosk: SimulatedKiosk, entry: AppliedEntry) => void;
   readonly onDurable: (kiosk: SimulatedKiosk, records: readonly JournalRecord[]) => void;
-  /** The ledger has answered a command. */
-  readonly onAnswered: (kiosk: SimulatedKiosk, command: Command, result: CommandResult) => void;
-  readonly onRead: (kiosk: SimulatedKiosk, id: string) => void;
+  readonly onResponse: (kiosk: SimulatedKiosk, response: Extract<Effect, { type: 'response' | 'read-response' }>) => void;
+  readonly log: (kiosk: SimulatedKiosk, line: string) => void;
   readonly onStopped: (kiosk: SimulatedKiosk) => void;
   /** Its disk failed, and it ended. */
   readonly onFault: (kiosk: SimulatedKiosk) => void;
@@ -54,8 +52,6 @@ export interface KioskPorts {
   /** It saved a snapshot of this slot. */
   readonly onSnapshot: (kiosk: SimulatedKiosk, slot: number) => void;
   readonly onInstalled: (kiosk: SimulatedKiosk, snapshot: Snapshot) => void;
-  /** All effects of one event have been carried out. */
-  readonly onSettled: (kiosk: SimulatedKiosk) => void;
   /** Whether this kiosk reaches another one with the whole history. */
   readonly historyAt: (kiosk: SimulatedKiosk) => boolean;
   /** A moment at which the kiosk may crash. @returns whether it did */
@@ -69,14 +65,14 @@ export const CRASH_POINTS = [
   'send',
   'applied',
   'installed',
-  'confirmed',
-  'departed',
+  'response',
+  'read-response',
   'on disk',
   'saved',
   'dropped',
 ] as const;
 /** The same for the ledger. Only runs with reserves reach these. */
-export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'answered'] as const;
+export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'ledger response'] as const;
 export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[number];
 
 /** What survives a crash. */
@@ -89,14 +85,25 @@ interface Disk {
   /** Number of records ever written. */
   written: number;
   ledger: readonly LedgerRecord[];
+  fences: FencesByKind;
   /** False if the folder was copied to another machine. */
   original: boolean;
 }
 
-const EMPTY: Omit<Disk, 'records'> = { promised: ZERO_BALLOT, snapshot: null, firstSlot: 1, written: 0, ledger: [], original: true };
+const EMPTY: Omit<Disk, 'records'> = {
+  promised: ZERO_BALLOT,
+  snapshot: null,
+  firstSlot: 1,
+  written: 0,
+  ledger: [],
+  fences: {},
+  original: true,
+};
 
 /** How often a kiosk with missing history tries to fetch it. */
 const HISTORY_MS = { min: 100, max: 2_000 };
+
+const FENCE_WRITE_MS = 10;
 
 /** One kiosk: the engine that ships, on a simulated disk that loses unsynced writes. */
 export class SimulatedKiosk {
@@ -222,6 +229,7 @@ export class SimulatedKiosk {
         promised: variant.restoredPromise?.(disk.promised) ?? disk.promised,
         records: variant.restored?.(disk.records) ?? [...disk.records],
         ledger: variant.restoredLedger?.(disk.ledger, this.application) ?? disk.ledger,
+        fences: disk.fences,
       },
       this.rules,
     );
@@ -316,15 +324,10 @@ export class SimulatedKiosk {
       return;
     }
     for (const effect of this.engine.step(this.clock(), event)) {
-      if (effect.type !== 'stop' && this.ports.crashPoint(this, effect.type)) return;
+      const point = crashPointBefore(effect);
+      if (point !== null && this.ports.crashPoint(this, point)) return;
       this.execute(effect);
     }
-    if (this.alive) this.ports.onSettled(this);
-  }
-
-  /** The final answer from the state applied here. */
-  answer(command: Command) {
-    return (this.engine ?? this.tickets).answer(command);
   }
 
   private execute(effect: Effect): void {
@@ -336,8 +339,8 @@ export class SimulatedKiosk {
       case 'record':
         this.record(effect.records);
         return;
-      case 'answered':
-        this.ports.onAnswered(this, effect.command, effect.result);
+      case 'save-fences':
+        this.saveFences(effect.fences);
         return;
       case 'save':
         this.save(effect.snapshot);
@@ -354,10 +357,12 @@ export class SimulatedKiosk {
         this.ports.onInstalled(this, effect.snapshot);
         this.later(0, () => this.seekHistory());
         return;
-      case 'confirmed':
-        this.ports.onRead(this, effect.id);
+      case 'response':
+      case 'read-response':
+        this.ports.onResponse(this, effect);
         return;
-      case 'departed':
+      case 'log':
+        this.ports.log(this, effect.line);
         return;
       case 'stop':
         this.stop(effect.why);
@@ -401,6 +406,15 @@ export class SimulatedKiosk {
         this.counted = this.disk.ledger.length;
         if (!this.ports.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
       });
+    });
+  }
+
+  /** All these writes take the same time, so they end in order. */
+  private saveFences(fences: FencesByKind): void {
+    this.later(FENCE_WRITE_MS, () => {
+      if (this.writeFails()) return;
+      this.disk.fences = fences;
+      this.input({ type: 'fences-saved', fences });
     });
   }
 
@@ -474,4 +488,10 @@ export class SimulatedKiosk {
     this.disk.written += read.length;
     this.ports.onDurable(this, read);
   }
+}
+
+function crashPointBefore(effect: Effect): CrashPoint | null {
+  if (effect.type === 'stop' || effect.type === 'log' || effect.type === 'save-fences') return null;
+  const isFromLedger = effect.type === 'response' && effect.outcome.kind === 'applied' && effect.outcome.fromLedger;
+  return isFromLedger ? 'ledger response' : effect.type;
 }

@@ -5,6 +5,7 @@ import type { JournalRecord } from '../log/journal';
 import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
 import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage } from './scenarios/bench';
+import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
 /** Each variant breaks one rule on purpose. The suite must report that rule within this many seeds. */
@@ -141,6 +142,7 @@ const REDS: readonly Red[] = [
     rules: { mayInstall: () => true },
     caughtBy: new RegExp(`${DISAGREE.source}|durable first|is not held|promise never falls|called chosen`),
   },
+  { name: 'says "nothing was sold" for a request in flight', rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
   {
     name: 'treats a failed write as durable (S12)',
     variant: { ignoresDiskErrors: true },
@@ -375,6 +377,11 @@ describe('red variants', () => {
   it('frees the numbers of a lost reserve: caught by the scenario', () => {
     loseCounter(1, 'old');
     expect(() => loseCounter(1, 'old', { rules: { mayEndLost: () => true } })).toThrow(/is freed, but was sold/);
+  });
+
+  it('has a split-brain guard that ignores a dispute: caught by the scenario', () => {
+    expect(sellDuringDispute(1).sale).toMatchObject({ result: null, failure: 'no_majority' });
+    expect(() => sellDuringDispute(1, { isDisputed: () => false })).toThrow(/dispute:/);
   });
 
   it('sells from a ledger without a counter: caught by the scenario', () => {

@@ -29,7 +29,8 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   const shift = openedShift(random, asked);
   if (random.chance(0.2)) return site.submit(kiosk, random.chance(0.6) ? drawer(random, shift) : management(random, site.now));
   if (random.chance(0.1)) return site.submit(kiosk, holding(random, site.now, asked));
-  const { command, result } = random.pick(asked.slice(-RECENT));
+  const earlier = random.pick(asked.slice(-RECENT));
+  const { command, result } = earlier;
   if (result?.ok && result.op === 'buy' && random.chance(0.8)) {
     const { sale } = result;
     const { event } = result.items[0]!;
@@ -67,7 +68,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   }
   if (random.chance(0.1)) return site.cancel(kiosk, 'itself', 'itself');
   // The clerk's request timed out; then the clerk cancels it.
-  site.withdraw(command.kiosk, { command, result });
+  site.withdraw(command.kiosk, earlier);
   return site.cancel(kiosk, command.requestId);
 }
 

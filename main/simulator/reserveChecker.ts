@@ -43,7 +43,7 @@ export class ReserveChecker {
     private readonly books: Books,
   ) {}
 
-  onAnswered(kiosk: SimulatedKiosk, command: Command, result: CommandResult): void {
+  onLedgerResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult): void {
     if (!result.ok) return;
     const { requestId } = command;
     const isDurable = kiosk.recorded.some((record) =>
@@ -123,10 +123,12 @@ export class ReserveChecker {
     const first = this.answered.get(sale)?.requestId ?? this.reported.get(sale)?.requestId;
     demand(first === undefined || first === requestId, 'no ticket twice', `requests ${first} and ${requestId} both got sale ${sale}`);
     if (first !== undefined) return;
+    const { disputedBy } = kiosk.engine!.view(kiosk.clock());
+    demand(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
     for (const ticket of ticketNames(result.items)) {
       const isOwn = this.lent.get(ticket) === incarnation && !this.unreported.has(ticket);
-      demand(isOwn, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} alone, but has sold it or given it back`);
+      demand(isOwn, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
       this.unreported.set(ticket, sale);
     }
   }

@@ -10,7 +10,7 @@ import { demand } from './violation';
 
 /** Chances per interval of the run. */
 const CHANCE = { isolation: 0.015, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
-const ALONE_MS = { min: 1_500, max: 5_000 };
+const OFFLINE_MS = { min: 1_500, max: 5_000 };
 const LIVENESS_MS = 60_000;
 /** A recall takes at most this long on a good network. A kiosk that does not answer is awaited for that long again. */
 const RECALL_MS = 1_000;
@@ -23,7 +23,7 @@ export const KEEPS = [1, 3, 10, 10, 60];
 export function disturbReserves(site: Site, random: Random, ids: readonly number[], mayLoseData: () => boolean): void {
   const id = random.pick(ids);
   if (random.chance(CHANCE.isolation)) {
-    const ms = random.int(ALONE_MS.min, ALONE_MS.max);
+    const ms = random.int(OFFLINE_MS.min, OFFLINE_MS.max);
     for (const offline of random.chance(0.3) ? ids : [id]) site.isolate(offline, random.chance(0.5));
     site.later(ms, () => site.heal());
     if (site.faults.wipeRate > 0) site.later(ms / 3, () => putBackLater(site, random, id, ms / 3, mayLoseData));
@@ -47,27 +47,27 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
       site.isolate(id, true);
       site.later(1, () => site.start(id));
     });
-    site.later(ALONE_MS.min, () => site.heal());
+    site.later(OFFLINE_MS.min, () => site.heal());
   };
 }
 
-/** A kiosk that sells alone gets more customers. Some print at once, and some go straight to a gate. */
-export function queueAtLoneKiosk(site: Site, random: Random, ids: readonly number[], asked: Asked[]): void {
+/** A kiosk that sells offline gets more customers. Some print at once, and some go straight to a gate. */
+export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], asked: Asked[]): void {
   const id = random.pick(ids);
-  if (site.kiosk(id).engine?.escrow.alone !== true || random.chance(0.5)) return;
+  if (site.kiosk(id).engine?.escrow.offline !== true || random.chance(0.5)) return;
   const bought = site.buy(id, 1);
   asked.push(bought);
-  site.later(random.int(1, ALONE_MS.min), () => {
+  site.later(random.int(1, OFFLINE_MS.min), () => {
     const { result } = bought;
     if (!result?.ok || result.op !== 'buy') return;
     const [sale, number] = [result.sale, result.items[0]!.tickets[0]!];
     if (random.chance(0.7)) site.print(id, sale, [number]);
     const scan = () => site.submit(random.pick(ids), { op: 'admit', action: 'in', sale, event: 'demo', number, gate: 'demo' });
-    if (random.chance(0.3)) for (const ms of [0, ALONE_MS.max]) site.later(ms, scan);
+    if (random.chance(0.3)) for (const ms of [0, OFFLINE_MS.max]) site.later(ms, scan);
   });
 }
 
-/** Copies a folder while its kiosk sells alone. The copy is put back, or started on another machine. */
+/** Copies a folder while its kiosk sells offline. The copy is put back, or started on another machine. */
 function putBackLater(site: Site, random: Random, id: number, ms: number, mayLoseData: () => boolean): void {
   const kiosk = site.kiosk(id);
   if (kiosk.disk.ledger.length === 0) return;

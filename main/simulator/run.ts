@@ -6,7 +6,7 @@ import { checkIdle } from './idle';
 import type { Variant } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
-import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtLoneKiosk } from './reserveRun';
+import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtOfflineKiosk } from './reserveRun';
 import { type Asked, Site } from './site';
 
 /** Simulated time of the phase with faults, and of the one without. */
@@ -22,6 +22,9 @@ const CUT_MS = { min: 100, max: 4_000 };
 const BUY_CHANCE = 0.5;
 const RETRY_CHANCE = 0.08;
 const READ_CHANCE = 0.1;
+/** The share of clients that make only one attempt, and their timeouts. */
+const IMPATIENT_CHANCE = 0.3;
+const TIMEOUT_MS = { min: 10, max: 3_000 };
 
 export interface RunOptions {
   readonly seed: number;
@@ -80,11 +83,12 @@ export function randomRun(options: RunOptions): RunResult {
   if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;
   if (options.reserves) cutPowerAfterSettles(site, random, end);
+  site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
     site.run(BEAT_MS);
     disturb(site, random, faults, ids, copies);
     if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
-    if (options.reserves) queueAtLoneKiosk(site, random, ids, asked);
+    if (options.reserves) queueAtOfflineKiosk(site, random, ids, asked);
     if (random.chance(BUY_CHANCE)) asked.push(randomBuy(site, random, ids, asked));
     if (asked.length > 0 && random.chance(RETRY_CHANCE)) asked.push(site.retry(random.pick(ids), random.pick(asked.slice(-20))));
     if (asked.length > 0 && random.chance(faults.otherRequestChance)) asked.push(randomRequest(site, random, ids, asked));

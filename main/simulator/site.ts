@@ -17,7 +17,7 @@ import type { VoidCommand } from '../../shared/commands/void';
 import type { WriteOffCommand } from '../../shared/commands/writeOff';
 import { PAGE_BYTES, RESERVES_VERSION } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
-import { ENGINE_RULES, type EngineConfig, type EngineRules, TICK_MS } from '../engine';
+import { ENGINE_RULES, type EngineConfig, type EngineRules, isOtherLog, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
 import type { Member } from '../log/values';
@@ -29,11 +29,14 @@ import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, SimulatedKiosk, typ
 import { Random } from './random';
 import { Schedule } from './schedule';
 import { describeMessage } from './trace';
+import { demand } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
 const LINK_MS = { min: 1, max: 20 };
 /** A silent link is noticed by the heartbeat after this time. */
 const SILENCE_MS = { min: 2_000, max: 3_000 };
+/** A kiosk dials again this long after a link was refused. */
+const REDIAL_MS = 2_000;
 /** Default number of slots between snapshots. */
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
@@ -71,10 +74,14 @@ export interface SiteOptions {
   readonly odd?: { readonly kiosk: KioskId; readonly capacity: number };
 }
 
-/** A client's request and its final answer, once there is one. */
+/** A client's request, and its result once there is one. */
 export interface Asked {
   readonly command: Command;
   result: CommandResult | null;
+  /** Why the client's last attempt ended without a result. */
+  failure?: Exclude<Outcome['kind'], 'applied'>;
+  /** Whether the client tries again after such an attempt, as a clerk's window does. */
+  retries: boolean;
 }
 
 export interface AskedRead {
@@ -107,6 +114,10 @@ export class Site {
   readonly revoked = new Set<KioskId>();
   /** Called after a kiosk has applied an entry. */
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
+  /** If set, each new client makes one attempt with the timeout that this returns. For null it tries until it has a result. */
+  drawTimeout: () => number | null = () => null;
+  /** The kiosk whose state hash is altered in all messages to and from it, as if its state differed. */
+  diverged: KioskId | null = null;
   faults: Faults;
   steps = 0;
   /** How often each crash point was reached, and how often it crashed the kiosk. */
@@ -118,7 +129,8 @@ export class Site {
   private readonly cuts = new Set<string>();
   /** Directed pairs: the first kiosk knows of a link with the second. */
   private readonly links = new Set<string>();
-  private readonly asked = new Map<KioskId, Set<Asked>>();
+  /** The requests that wait for a response, by handle. */
+  private readonly requests = new Map<number, Asked>();
   private readonly reads = new Map<string, AskedRead>();
   private readonly trace: (line: string) => void;
   private readonly slow = new Map<KioskId, number>();
@@ -211,7 +223,6 @@ export class Site {
 
   /** The others notice that this kiosk ended. */
   private gone(id: KioskId): void {
-    this.asked.delete(id);
     for (const other of this.kiosks.keys()) {
       this.links.delete(pair(id, other));
       if (other !== id) this.unlink(other, id, this.random.int(LINK_MS.min, LINK_MS.max));
@@ -350,6 +361,7 @@ export class Site {
 
   /** Stops forwarding a buy, as when a clerk's request times out. */
   withdraw(kiosk: KioskId, asked: Asked): void {
+    asked.retries = false;
     this.kiosk(kiosk).input({ type: 'withdraw', requestId: asked.command.requestId });
   }
 
@@ -360,9 +372,7 @@ export class Site {
 
   read(kiosk: KioskId): AskedRead {
     const read: AskedRead = { kiosk, floor: this.checker.readFloor(), confirmed: false };
-    const id = this.newId('read');
-    this.reads.set(id, read);
-    this.kiosk(kiosk).input({ type: 'read', id });
+    this.startRead(read);
     return read;
   }
 
@@ -397,23 +407,58 @@ export class Site {
   private ask(kiosk: KioskId, given: Command): Asked {
     const command = this.options.keep !== undefined && (given.op === 'buy' || given.op === 'admit') ? { secret: 1, ...given } : given;
     if (command.op === 'confirm' && command.missing !== undefined) this.checker.reserves.missing.add(command.sale);
-    const asked: Asked = { command, result: null };
+    const timeoutMs = this.drawTimeout();
+    const asked: Asked = { command, result: null, retries: timeoutMs === null };
     this.say(
       kiosk,
       `request: ${command.op} ${command.op === 'change' ? `${command.change.kind} ${command.change.kiosk}` : ''} (${command.requestId})`,
     );
-    const { alive } = this.kiosk(kiosk);
-    if (!alive) return asked;
-    const known = this.kiosk(kiosk).answer(command);
-    if (known !== null) {
-      asked.result = known;
-      this.checker.onResponse(command, known);
-      return asked;
-    }
-    const open = this.asked.get(kiosk) ?? new Set<Asked>();
-    this.asked.set(kiosk, open.add(asked));
-    this.kiosk(kiosk).input({ type: 'propose', command });
+    this.attempt(this.kiosk(kiosk), asked, timeoutMs ?? Number.POSITIVE_INFINITY);
     return asked;
+  }
+
+  private attempt(kiosk: SimulatedKiosk, asked: Asked, timeoutMs: number): void {
+    if (!kiosk.alive) return;
+    const { command } = asked;
+    this.counter += 1;
+    this.requests.set(this.counter, asked);
+    this.checker.onRequest(command);
+    kiosk.input({ type: 'request', handle: this.counter, command, timeoutMs });
+  }
+
+  private onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void {
+    const asked = this.requests.get(handle);
+    demand(asked !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
+    this.requests.delete(handle);
+    this.say(kiosk.id, `response to ${asked.command.requestId}: ${outcome.kind}`);
+    this.checker.onResponse(kiosk, asked.command, outcome);
+    if (outcome.kind === 'applied') asked.result = outcome.result;
+    else {
+      asked.failure = outcome.kind;
+      this.afterStep(kiosk, () => asked.retries && this.attempt(kiosk, asked, Number.POSITIVE_INFINITY));
+    }
+  }
+
+  private startRead(read: AskedRead): void {
+    const id = this.newId('read');
+    this.reads.set(id, read);
+    this.kiosk(read.kiosk).input({ type: 'read', id, timeoutMs: Number.POSITIVE_INFINITY });
+  }
+
+  /** The client repeats a read until it is confirmed. */
+  private onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void {
+    const read = this.reads.get(id);
+    demand(read !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one read`);
+    this.reads.delete(id);
+    read.confirmed = confirmed;
+    if (confirmed) this.checker.onRead(kiosk, read.floor);
+    else this.afterStep(kiosk, () => this.startRead(read));
+  }
+
+  /** Runs once the kiosk has executed the effects of its current step, unless it crashes first. */
+  private afterStep(kiosk: SimulatedKiosk, run: () => void): void {
+    const { engine } = kiosk;
+    this.schedule.after(0, () => kiosk.engine === engine && run());
   }
 
   private base(kiosk: KioskId, requestId: string) {
@@ -436,8 +481,8 @@ export class Site {
       supports: options.supports?.get(id) ?? (keep === undefined ? 1 : RESERVES_VERSION),
       certificate: () => String(id),
       isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
-      maySellOffline: () => true,
-      isFenced: () => false,
+      isClockEarly: () => false,
+      dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,
       batchesInFlight: options.batchesInFlight ?? ALPHA,
@@ -460,20 +505,12 @@ export class Site {
           `applies ${entry.slot}: ${entry.value.kind} ${entry.results.map((result) => (result.ok ? result.op : result.reason)).join(' ')}`,
         );
       },
-      onSettled: (kiosk) => this.answer(kiosk),
       onDurable: (kiosk, records) => this.checker.onDurable(kiosk, records),
-      onAnswered: (kiosk, command, result) => {
-        this.say(kiosk.id, `answers ${command.requestId} from its ledger: ${JSON.stringify(result)}`);
-        this.checker.reserves.onAnswered(kiosk, command, result);
-        for (const asked of this.asked.get(kiosk.id) ?? [])
-          if (asked.command === command && this.asked.get(kiosk.id)!.delete(asked)) asked.result = result;
-      },
-      onRead: (kiosk, readId) => {
-        const read = this.reads.get(readId);
-        if (read === undefined || read.kiosk !== kiosk.id) return;
-        read.confirmed = true;
-        this.checker.onRead(kiosk, read.floor);
-      },
+      onResponse: (kiosk, response) =>
+        response.type === 'response'
+          ? this.onResponse(kiosk, response.handle, response.outcome)
+          : this.onRead(kiosk, response.id, response.confirmed),
+      log: (kiosk, line) => this.say(kiosk.id, line),
       onStopped: (kiosk) => {
         this.say(kiosk.id, `stops: ${kiosk.stopped}`);
         this.checker.onStopped(kiosk);
@@ -513,16 +550,6 @@ export class Site {
     this.gone(kiosk.id);
     this.schedule.after(this.random.int(DOWN_MS.min, DOWN_MS.max), () => this.start(kiosk.id));
     return true;
-  }
-
-  private answer(kiosk: SimulatedKiosk): void {
-    for (const asked of this.asked.get(kiosk.id) ?? []) {
-      const result = kiosk.answer(asked.command);
-      if (result === null) continue;
-      asked.result = result;
-      this.asked.get(kiosk.id)!.delete(asked);
-      this.checker.onResponse(asked.command, result);
-    }
   }
 
   private tick(kiosk: SimulatedKiosk): void {
@@ -576,7 +603,8 @@ export class Site {
     if (this.cuts.has(pair(from, to)) || !this.kiosk(to).alive) return;
     this.counter += 1;
     if (this.echoes !== null && this.echoes.length < ECHOES_MAX) this.echoes.push(() => this.deliver(from, to, identity, json));
-    const message = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
+    const checked = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
+    const message = this.diverged === from || this.diverged === to ? withOtherHash(checked) : checked;
     if (message.t !== 'ping' && message.t !== 'pong') this.say(to, `<- ${from}  ${describeMessage(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
   }
@@ -590,18 +618,20 @@ export class Site {
       this.schedule.after(this.random.int(LINK_MS.min, LINK_MS.max), () => {
         const whole = !this.cuts.has(pair(a, b)) && !this.cuts.has(pair(b, a));
         if (!whole || !this.kiosk(a).alive || !this.kiosk(b).alive || this.links.has(pair(self, other))) return;
-        if (!this.sameGeneration(a, b)) return;
+        const [own, status] = [this.logStatus(self), this.logStatus(other)];
+        const linked = !isOtherLog(own, status);
+        this.kiosk(self).input({ type: 'handshake', from: this.kiosk(other).identity, status, linked });
+        if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
+        if (!linked || !this.kiosk(self).alive) return;
         this.links.add(pair(self, other));
         this.kiosk(self).input({ type: 'connected', peer: this.introduced(other, self) });
       });
     }
   }
 
-  /** Kiosks of different generations refuse to link. A kiosk without a log belongs to none yet. */
-  private sameGeneration(a: KioskId, b: KioskId): boolean {
-    const [one, two] = [this.view(a), this.view(b)];
-    if (one.generation === 0 || two.generation === 0) return true;
-    return one.generation === two.generation && one.recovery === two.recovery;
+  private logStatus(id: KioskId) {
+    const kiosk = this.kiosk(id);
+    return kiosk.engine!.guard.logStatus(kiosk.clock());
   }
 
   /** What one kiosk learns of another in the handshake. */
@@ -635,6 +665,11 @@ function travel(message: Message): { readonly arrived: () => Message; readonly b
   }
   const text = JSON.stringify(message);
   return { arrived: () => JSON.parse(text) as Message, bytes: text.length };
+}
+
+function withOtherHash(message: Message): Message {
+  if ((message.t !== 'ping' && message.t !== 'pong') || message.status.hash === undefined) return message;
+  return { ...message, status: { ...message.status, hash: { ...message.status.hash, hash: 'other' } } };
 }
 
 function pair(from: KioskId, to: KioskId): string {

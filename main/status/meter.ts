@@ -14,16 +14,16 @@ interface Timing {
 /** Counts requests, and writes them with the kiosk's state in Prometheus' text format. */
 export class Meter {
   /** By operation, and then by outcome. */
-  private readonly answers = new Map<string, Map<string, number>>();
+  private readonly responses = new Map<string, Map<string, number>>();
   private readonly sale: Timing = { buckets: BUCKETS_S.map(() => 0), sum: 0, count: 0 };
 
   constructor(private readonly startedAt: number) {}
 
-  /** A request was answered after `ms`. */
-  answered(response: Response, ms: number): void {
+  /** Counts a response that took `ms`. */
+  record(response: Response, ms: number): void {
     // Operations and outcomes are few, so the maps stay small.
-    const outcomes = this.answers.get(response.op) ?? new Map<string, number>();
-    this.answers.set(response.op, outcomes);
+    const outcomes = this.responses.get(response.op) ?? new Map<string, number>();
+    this.responses.set(response.op, outcomes);
     const outcome = response.ok ? 'ok' : response.reason;
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     if (response.op !== 'buy' || !response.ok) return;
@@ -72,7 +72,7 @@ export class Meter {
       counter(
         'requests_total',
         'Answered requests of clerks and clients.',
-        [...this.answers].flatMap(([op, outcomes]) =>
+        [...this.responses].flatMap(([op, outcomes]) =>
           [...outcomes].map(([outcome, count]) => [`op="${escaped(op)}",outcome="${outcome}"`, count] as const),
         ),
       ),

@@ -48,9 +48,9 @@ function get(port: number, path: string, method = 'GET'): Promise<{ status: numb
 describe('metrics', () => {
   it("have Prometheus' text format: each family is described once, and labels are escaped", () => {
     const meter = new Meter(1_790_000_000_000);
-    meter.answered({ ok: true, op: 'buy' } as Response, 4);
-    meter.answered({ ok: true, op: 'buy' } as Response, 700);
-    meter.answered({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
+    meter.record({ ok: true, op: 'buy' } as Response, 4);
+    meter.record({ ok: true, op: 'buy' } as Response, 700);
+    meter.record({ ok: false, op: 'buy', reason: 'sold_out', message: '' }, 1);
     const text = meter.text(VIEW, 1_000_000);
     const families = [...text.matchAll(/^# TYPE (\S+) (gauge|counter|histogram)$/gm)].map(([, name]) => name);
     expect(new Set(families).size).toBe(families.length);

@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import http from 'node:http';
 import net from 'node:net';
-import { UPKEEP_MS } from '../kiosk/timing';
 import type { MetricsAddress } from './metricsAddress';
 
 /** A scraper needs one or two connections. */
 const CONNECTIONS_MAX = 8;
 const TIMEOUT_MS = 5_000;
+/** The time between two attempts to listen. */
+const RETRY_MS = 2_000;
 const HEAD_BYTES = 4_096;
 
 export interface Metrics {
@@ -34,7 +35,7 @@ export async function startMetrics({ host, port }: MetricsAddress, text: () => s
     const where = net.isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`;
     if (retry === undefined)
       log(`metrics can't be served at ${where} (${error.code ?? String(error)}): name a free port of this machine with --metrics`);
-    retry = setTimeout(() => server.listen(port, host), UPKEEP_MS);
+    retry = setTimeout(() => server.listen(port, host), RETRY_MS);
   });
   server.listen(port, host);
   // The error was logged above.

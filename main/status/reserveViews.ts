@@ -3,6 +3,7 @@ import { isOver } from '../../shared/domain/eventTimes';
 import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeNote } from '../../shared/i18n/reserveText';
+import type { Driver } from '../kiosk/driver';
 import type { Identity } from '../paxos';
 import { numbersOfReserve, type Tickets } from '../tickets';
 
@@ -17,6 +18,11 @@ export function reserveViews(tickets: Tickets, running: readonly Identity[]): re
     return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: numbersOfReserve(reserve) };
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
+}
+
+/** Returns the reserves as this kiosk sees them now. */
+export function currentReserves(driver: Driver): readonly ReserveView[] {
+  return reserveViews(driver.engine.tickets, [driver.engine.config.self, ...driver.view().peers]);
 }
 
 /** What somebody still has to do about reserves and their sales. */

@@ -9,7 +9,9 @@ import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { Addresses } from '../mesh/addresses';
 import type { ChosenPrinters } from './chosenPrinters';
-import { RUNTIME } from './runtime';
+
+/** The runtime of this kiosk. */
+export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
 /** The time since a peer was heard is shown in seconds, then minutes, so that the screen of a quiet site rarely changes. */
 const SECOND_MS = 1_000;

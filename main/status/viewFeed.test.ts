@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { FOLLOW_UP_VIEW_MS, VIEW_MS } from '../kiosk/timing';
-import { ViewFeed } from './viewFeed';
+import { FOLLOW_UP_VIEW_MS, VIEW_MS, ViewFeed } from './viewFeed';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());

@@ -1,7 +1,11 @@
 import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskView } from '../../shared/api/service';
-import { FOLLOW_UP_VIEW_MS, VIEW_MS } from '../kiosk/timing';
+
+/** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
+export const VIEW_MS = 500;
+/** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */
+export const FOLLOW_UP_VIEW_MS = 150;
 
 /** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
 export class ViewFeed {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
+import { FENCE_KINDS, type FencesByKind } from '../../shared/domain/fences';
 import { localized, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { ioError } from './errors';
 import { fileSize, writeDurably } from './files';
@@ -8,18 +9,11 @@ import { fileSize, writeDurably } from './files';
 const FILE = 'fences.json';
 
 const fenceSchema = z.object({
-  /** What the kiosk tells its clerk. A removal has `removedFrom`, the slot from which it is in force, instead. */
   reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   removedFrom: z.int().optional(),
-  /** The site's last chosen slot when the fence was lifted. */
   liftedAt: z.int().optional(),
 });
-const kindSchema = z.enum(['removed', 'revoked', 'other_log', 'newer_generation', 'states_differ', 'unreadable']);
-const fileSchema = z.partialRecord(kindSchema, fenceSchema);
-
-export type Fence = z.infer<typeof fenceSchema>;
-export type FenceKind = z.infer<typeof kindSchema>;
-export type FencesByKind = z.infer<typeof fileSchema>;
+const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 
 /** Reads the fences in a data folder. A damaged file counts as a fence. @throws the system's error if the file can't be read */
 export async function readFences(folder: string): Promise<FencesByKind> {

@@ -1,7 +1,7 @@
 export { Archive } from './archive';
 export { readArchive } from './archiveReader';
 export { StorageError, type StorageFault } from './errors';
-export { type Fence, type FenceKind, type FencesByKind, readFences, writeFences } from './fenceFile';
+export { readFences, writeFences } from './fenceFile';
 export { readLedger } from './ledgerFile';
 export { SnapshotFolder } from './snapshots';
 export { Store, type StoreOptions } from './store';

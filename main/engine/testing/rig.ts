@@ -1,10 +1,10 @@
+import type { CommandResult } from '../../../shared/api/responses';
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { LedgerRecord } from '../../../shared/domain/reserves';
 import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';
-import type { Effect, EngineConfig, Event } from '../effects';
+import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
 import { Escrow } from '../escrow';
-import type { ReserveDeps } from '../reserveDeps';
 import { ENGINE_RULES } from '../rules';
 
 export const BEGUN: LedgerRecord = { t: 'begun', uid: 'uid00000' };
@@ -36,10 +36,14 @@ export class Rig {
     clock: () => 0,
     certificate: () => 'A',
     isRevoked: (_: string) => false,
-    maySellOffline: () => true,
-    isFenced: () => false,
+    isClockEarly: () => false,
   };
-  readonly inputs: Parameters<ReserveDeps['tell']>[0][] = [];
+  readonly guard = { maySellOffline: true };
+  readonly fences = { isFenced: false };
+  /** The ids that the escrow has reported as in flight, and the results that it has given. */
+  readonly inFlight: string[] = [];
+  readonly results: CommandResult[] = [];
+  readonly inputs: Parameters<EngineDeps['tell']>[0][] = [];
   readonly effects: Effect[] = [];
   readonly escrow: Escrow;
   private now = 0;
@@ -53,13 +57,17 @@ export class Rig {
       {
         config: this.config as unknown as EngineConfig,
         rules: ENGINE_RULES,
-        replica: this.replica as unknown as ReserveDeps['replica'],
+        replica: this.replica as unknown as EngineDeps['replica'],
         tickets: () => this.office.tickets,
         now: () => this.now,
         tell: (input) => this.inputs.push(input),
+        submit: (input) => this.inputs.push(input),
         emit: (effect) => this.effects.push(effect),
       },
       ledger,
+      { onInFlight: (id) => this.inFlight.push(id), onLedgerResult: (_command, result) => this.results.push(result) },
+      this.guard,
+      this.fences,
     );
     this.wait(0);
   }
@@ -67,10 +75,6 @@ export class Rig {
   /** The records that were given to the disk. */
   get records(): readonly LedgerRecord[] {
     return this.effects.flatMap((effect) => (effect.type === 'record' ? effect.records : []));
-  }
-
-  get answers() {
-    return this.effects.flatMap((effect) => (effect.type === 'answered' ? [effect.result] : []));
   }
 
   /** The commands that the escrow itself has proposed. */

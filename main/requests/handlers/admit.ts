@@ -5,10 +5,10 @@ import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
 import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/gate';
 import { localized, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';
-import type { HandlerDeps } from './deps';
-import { refusing } from './responses';
-import type { Submitter } from './submitter';
+import { hasOtherKey, readCode } from '../codes';
+import { type HandlerDeps, refusing, type Submitter } from './submitter';
 
 /** Lets somebody in with a ticket. The log decides whether it is the first time. */
 export async function admit(
@@ -37,37 +37,39 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   if (!code.ok) return { ok: false, op: 'verify', reason: 'bad_code', ...toMessageFields(code.why) };
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
-  const tickets = deps.tickets();
+  const tickets = deps.engine.tickets;
   const isKnown = tickets.sale(sale) !== null || tickets.reserves.get(reserveOfSale(sale)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. If this kiosk has the slot and the slot has no such sale, it is no
   // ticket.
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
-  const at = deps.siteTime();
+  const at = deps.engine.siteTime;
   const known = isKnown ? tickets.checkAtGate({ ...ticket, at, gate: resolveGate(request, deps) }) : null;
   if (known?.ok === false) return { ...detailed(known, ticket, deps), op: 'verify' };
   return { ok: true, op: 'verify', sale, event, number, check: null, ...known, checked: isKnown ? 'log' : 'signature' };
 }
 
 /** Checks the signature, and refuses a stolen kiosk's unreported tickets even before the log knows of the theft. */
-function readTicket(text: string, { readCode, tickets, isRevoked, mayBeForged, escrow }: HandlerDeps): CodeCheck {
-  const code = readCode(text);
-  const reserve = code.ok && tickets().sale(code.sale) === null ? tickets().reserves.get(reserveOfSale(code.sale)) : undefined;
+function readTicket(text: string, { files, engine: { tickets, escrow } }: HandlerDeps): CodeCheck {
+  const code = readCode(text, files.ticketKey);
+  const reserve = code.ok && tickets.sale(code.sale) === null ? tickets.reserves.get(reserveOfSale(code.sale)) : undefined;
   if (reserve === undefined) return code;
-  if (isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
+  if (files.isRevoked(reserve.certificate)) return { ok: false, why: localized('ticket_of_thief', reserve.kiosk) };
   // The thief also knows the reserves of the other kiosks. One that is connected reports its real sales within seconds.
-  return mayBeForged(text) && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
+  const mayBeForged = Boolean(files.site.revoked?.length) && hasOtherKey(text, files.ticketKey);
+  return mayBeForged && escrow.reaches(reserve) ? { ok: false, why: localized('not_reported_by', reserve.kiosk) } : code;
 }
 
 /** By default the gate lets in the events of today. */
-function resolveGate({ gate }: { readonly gate?: string | undefined }, { siteTime, timeZone }: HandlerDeps): Gate {
-  return gate ?? dayRange(siteTime(), timeZone(), 0);
+function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): Gate {
+  return gate ?? dayRange(deps.engine.siteTime, currentLocality(deps).timeZone, 0);
 }
 
 /** Adds when and where a ticket was used, when its sale was undone, or the date of its event. */
-function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, { tickets, timeZone }: HandlerDeps): Refusal {
-  const clock = (at: number) =>
-    new Intl.DateTimeFormat('en-GB', { timeZone: timeZone(), dateStyle: 'medium', timeStyle: 'short' }).format(at);
+function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 'secret'>, deps: HandlerDeps): Refusal {
+  const { tickets } = deps.engine;
+  const { timeZone } = currentLocality(deps);
+  const clock = (at: number) => new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' }).format(at);
   switch (refusal.reason) {
     case 'already_used': {
       const { kiosk, at } = refusal.first!;
@@ -75,14 +77,12 @@ function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 's
       return { ...refusal, message };
     }
     case 'wrong_event': {
-      const starts = tickets()
-        .events()
-        .find(({ id }) => id === event)?.starts;
+      const starts = tickets.events().find(({ id }) => id === event)?.starts;
       return starts === undefined ? refusal : { ...refusal, message: `${refusal.message} (it begins on ${clock(Date.parse(starts))})` };
     }
     case 'already_void':
     case 'cancelled': {
-      const all = tickets().sale(sale)?.undone ?? [];
+      const all = tickets.sale(sale)?.undone ?? [];
       const undone = all.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
       // Its event was cancelled.
       if (undone === undefined) return refusal;

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/responses';
 import { Programme } from '../../tickets/programme';
-import type { HandlerDeps } from './deps';
-import { Commands } from './index';
+import { recover } from './recover';
+import { show } from './show';
+import type { HandlerDeps } from './submitter';
 
 /** A kiosk that reaches no majority. */
 function stranded(fetching: { readonly have: number; readonly of: number } | null) {
@@ -15,49 +16,49 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
   ];
   const replica = { members: [{ kiosk: 1 }, { kiosk: 2 }], majority: false, canPropose: false, fetching, generation: 2 };
   const deps = {
-    site: 'test',
-    kiosk: 1,
-    tickets: () => ({ events: () => events, programme: new Programme() }),
-    problem: () => null,
-    replica: () => replica,
-    view: () => ({ role: 'follower' }),
-    recover: (heldBack: unknown) => void recovered.push(heldBack),
+    self: { id: 1 },
+    files: { site: { site: 'test' } },
+    engine: { tickets: { events: () => events, programme: new Programme() }, problem: null, guard: { soldAt: null } },
+    driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recovered.push(heldBack) },
+    feed: { view: { role: 'follower' } },
+    links: { relink: () => {} },
+    log: () => {},
   };
-  return { commands: new Commands(deps as unknown as HandlerDeps), recovered };
+  return { deps: deps as unknown as HandlerDeps, recovered };
 }
 
-it('a kiosk is not recovered while it installs a snapshot', async () => {
+it('a kiosk is not recovered while it installs a snapshot', () => {
   for (const fetching of [
     { have: 3, of: 7 },
     { have: 1, of: 1 },
   ]) {
-    const { commands, recovered } = stranded(fetching);
-    expect(await commands.execute({ op: 'recover', site: 'test' })).toMatchObject({
+    const { deps, recovered } = stranded(fetching);
+    expect(recover({ op: 'recover', site: 'test' }, deps)).toMatchObject({
       ok: false,
       reason: 'not_allowed',
       said: { code: 'recover_while_fetching' },
     });
     expect(recovered).toEqual([]);
   }
-  const { commands, recovered } = stranded(null);
-  const ask = (more: object) => commands.execute({ op: 'recover', site: 'test', ...more });
-  expect(await ask({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
+  const { deps, recovered } = stranded(null);
+  const ask = (more: object) => recover({ op: 'recover', site: 'test', ...more }, deps);
+  expect(ask({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
   expect(recovered).toEqual([undefined]);
 });
 
-it('recover needs the highest sold number of each event that has tickets left', async () => {
-  const { commands, recovered } = stranded(null);
-  const ask = (...heldBack: { event: string; upTo: number }[]) => commands.execute({ op: 'recover', site: 'test', heldBack });
-  expect(await ask()).toMatchObject({
+it('recover needs the highest sold number of each event that has tickets left', () => {
+  const { deps, recovered } = stranded(null);
+  const ask = (...heldBack: { event: string; upTo: number }[]) => recover({ op: 'recover', site: 'test', heldBack }, deps);
+  expect(ask()).toMatchObject({
     reason: 'bad_request',
     message: expect.stringMatching(
       /for match the highest number .*for cup the lowest number .*recover test match=N cup=N\. Not reached from here: kiosk 2/,
     ),
   });
-  expect(await ask({ event: 'match', upTo: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
-  expect(await ask({ event: 'final', upTo: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
+  expect(ask({ event: 'match', upTo: 57 })).toMatchObject({ reason: 'bad_request', message: expect.not.stringContaining('match') });
+  expect(ask({ event: 'final', upTo: 5 })).toMatchObject({ ok: false, reason: 'unknown_event' });
   expect(recovered).toEqual([]);
-  expect(await ask({ event: 'match', upTo: 57 }, { event: 'cup', upTo: 0 })).toMatchObject({ ok: true });
+  expect(ask({ event: 'match', upTo: 57 }, { event: 'cup', upTo: 0 })).toMatchObject({ ok: true });
   expect(recovered).toEqual([[{ event: 'match', upTo: 57 }]]);
 });
 
@@ -73,21 +74,22 @@ it.each([
     longest = Math.max(longest, to - from + 1);
     return Array.from({ length: to - from + 1 }, (_unused, index) => entry(from + index));
   };
-  const deps = {
-    problem: () => null,
-    siteTime: () => 0,
-    replica: () => ({ members: [], leader: null }),
-    tickets: () => ({ events: () => [], applied: LAST, hash: '', reserves: { alarms: [] } }),
-    reserves: () => [],
+  const engine = {
+    config: { self: {} },
+    problem: null,
+    siteTime: 0,
+    tickets: { events: () => [], applied: LAST, hash: '', reserves: { all: [], alarms: [] } },
     reads: { ageSeconds: () => 0 },
-    history: { last: LAST, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
   };
-  const commands = new Commands(deps as unknown as HandlerDeps);
+  const deps = {
+    engine,
+    driver: { engine, now: () => 0, view: () => ({ members: [], leader: null, peers: [] }) },
+    history: { last: LAST, firstSlot: 1, range, ofEvent: (_event: string, from: number, to: number) => range(from, to) },
+  } as unknown as HandlerDeps;
   const slots: number[] = [];
   let responses = 0;
   for (let from: number | undefined = 1; from !== undefined; responses += 1) {
-    const response = await commands.execute({ op: 'show', from, last: LAST, confirm: false, ...(event === undefined ? {} : { event }) });
-    if (!response.ok || response.op !== 'show') throw new Error(JSON.stringify(response));
+    const response = await show({ op: 'show', from, last: LAST, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
     expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
     slots.push(...response.log.map(({ slot }) => slot));
     from = response.nextSlot;
@@ -102,10 +104,10 @@ it.each([
     [LAST - 2, 2, LAST],
     [LAST + 5, 9, undefined],
   ] as const) {
-    expect(await commands.execute({ op: 'show', from, last, confirm: false })).toMatchObject({
+    expect(await show({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
       ok: true,
       ...(nextSlot === undefined ? {} : { nextSlot }),
     });
-    expect('nextSlot' in (await commands.execute({ op: 'show', from, last, confirm: false }))).toBe(nextSlot !== undefined);
+    expect('nextSlot' in (await show({ op: 'show', from, last, confirm: false }, deps))).toBe(nextSlot !== undefined);
   }
 });

@@ -5,14 +5,18 @@ import type { Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../..
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';
-import { HOUSEKEEPING_MS } from '../../kiosk/timing';
 import { ALPHA } from '../../paxos';
-import type { HandlerDeps } from './deps';
-import { refusing, unable, unanswered } from './responses';
+import { explainOutcome, type HandlerDeps, type Outbox, refusing, unable } from './submitter';
 
-/** Carries out membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
+/** How often the progress of a change is checked. */
+const PROGRESS_MS = 100;
+
+/** Executes membership requests (add, remove, readmit, move, change the leader) and reports their progress. */
 export class Membership {
-  constructor(private readonly deps: HandlerDeps) {}
+  constructor(
+    private readonly deps: HandlerDeps,
+    private readonly outbox: Outbox,
+  ) {}
 
   /**
    * Resolves once the change is in force or refused.
@@ -26,36 +30,36 @@ export class Membership {
   ): Promise<Response> {
     const { op, kiosk } = request;
     const refuse = refusing(op, base.requestId);
-    const problem = this.deps.problem();
+    const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const kind = op === 'add_kiosk' ? 'add' : request.change;
     const adding = kind === 'add';
-    if (adding && request.host === undefined) await this.deps.refreshSite();
+    if (adding && request.host === undefined) await this.deps.files.refreshSite();
     const address = adding
       ? request.host === undefined
-        ? this.deps.addresses.get(kiosk)
+        ? this.deps.links.addresses.get(kiosk)
         : { host: request.host, port: request.port }
       : undefined;
     if (adding && address === undefined) {
-      const known = this.deps.addresses.all().map((other) => other.kiosk);
+      const known = this.deps.links.addresses.all().map((other) => other.kiosk);
       return refuse('unknown_kiosk', messageFields('kiosk_nowhere', kiosk, op, known));
     }
     const change = buildChange(kind, request, address);
     if (change === null) return refuse('bad_request', messageFields('say_where', kiosk));
     const command: ChangeCommand = { op: 'change', ...base, change };
-    return (await this.deps.actions.save(command)) ?? this.submit(op, command, onProgress, request.timeoutMs);
+    return (await this.outbox.save(command)) ?? this.submit(op, command, onProgress, request.timeoutMs);
   }
 
   /** Submits a saved change again, unless the log already has it. */
   async resubmit(command: ChangeCommand, onProgress: (progress: ProgressResponse) => void): Promise<Response> {
     const { requestId, change } = command;
     const refuse = refusing('change', requestId);
-    const problem = this.deps.problem();
+    const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    if (!this.deps.tickets().answer(command)?.ok) return this.submit('change', command, onProgress);
-    if (change.kind === 'leader' && this.deps.replica().leader !== change.kiosk)
+    if (!this.deps.engine.tickets.answer(command)?.ok) return this.submit('change', command, onProgress);
+    if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
-    if (!this.deps.replica().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));
+    if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));
     return this.changed('change', requestId, change.kiosk, null);
   }
 
@@ -67,7 +71,7 @@ export class Membership {
   ): Promise<Response> {
     const { requestId, change } = command;
     const refuse = refusing(op, requestId);
-    this.deps.learnAddress(command);
+    this.deps.links.learnAddress(command);
     let reported = '';
     const tick = () => {
       const progress = this.progress(op, command);
@@ -75,13 +79,13 @@ export class Membership {
       if (step !== reported) onProgress(progress);
       reported = step;
     };
-    const report = setInterval(tick, HOUSEKEEPING_MS);
+    const report = setInterval(tick, PROGRESS_MS);
     tick();
-    const outcome = await this.deps.pendingRequests.start(command, timeoutMs);
+    const outcome = await this.deps.driver.request(command, timeoutMs);
     clearInterval(report);
     if (outcome.kind !== 'applied') {
       const [reason, words] =
-        outcome.kind === 'no_majority' ? [outcome.kind, this.unchanged()] : unanswered(outcome, requestId, 'changed', this.deps);
+        outcome.kind === 'no_majority' ? [outcome.kind, this.unchanged()] : explainOutcome(outcome, requestId, 'changed', this.deps);
       return refuse(reason, outcome.kind === 'timeout' && change.kind === 'add' ? this.stillTrying(command) : words);
     }
     if (!outcome.result.ok) return refuse(outcome.result.reason, outcome.result);
@@ -89,7 +93,7 @@ export class Membership {
   }
 
   private changed(op: 'add_kiosk' | 'change', requestId: string, kiosk: number, slot: Slot | null): ChangeResponse {
-    const { members, inForceFrom } = this.deps.replica();
+    const { members, inForceFrom } = this.deps.driver.view();
     return {
       ok: true,
       op,
@@ -103,13 +107,13 @@ export class Membership {
   private progress(op: 'add_kiosk' | 'change', command: ChangeCommand): ProgressResponse {
     const { kiosk } = command.change;
     const base = { ok: true as const, op, requestId: command.requestId, kiosk };
-    const replica = this.deps.replica();
-    const chosenAt = this.deps.pendingRequests.chosenAt(command);
+    const replica = this.deps.driver.view();
+    const chosenAt = this.deps.engine.requests.chosenAt(command);
     if (chosenAt !== null) return { ...base, progress: 'voting', percent: percent(replica.commitIndex - chosenAt, ALPHA) };
     if (command.change.kind === 'remove') return this.removalProgress(base, replica, kiosk);
     if (command.change.kind === 'leader' || command.change.kind === 'address') return { ...base, progress: 'voting', percent: 0 };
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
-    if (kiosk === this.deps.kiosk)
+    if (kiosk === this.deps.self.id)
       return {
         ...base,
         progress: 'catching_up',
@@ -122,28 +126,28 @@ export class Membership {
   /** A removal waits until a majority of the remaining members has the whole history. */
   private removalProgress(base: Omit<ProgressResponse, 'progress' | 'percent'>, replica: EngineView, leaving: number): ProgressResponse {
     const staying = replica.members.filter((member) => member.kiosk !== leaving);
-    const deps = staying.map((member) => {
-      if (member.kiosk === this.deps.kiosk) return share(this.deps.history.firstSlot, replica.applied);
+    const shares = staying.map((member) => {
+      if (member.kiosk === this.deps.self.id) return share(this.deps.history.firstSlot, replica.applied);
       const peer = replica.peers.find((other) => other.kiosk === member.kiosk);
       return peer === undefined || peer.firstSlot === 0 ? 0 : share(peer.firstSlot, peer.applied);
     });
-    const needed = deps.sort((a, b) => b - a).slice(0, Math.floor(staying.length / 2) + 1);
+    const needed = shares.sort((a, b) => b - a).slice(0, Math.floor(staying.length / 2) + 1);
     const held = Math.min(1, ...needed);
     return held < 1 ? { ...base, progress: 'catching_up', percent: Math.floor(100 * held) } : { ...base, progress: 'voting', percent: 0 };
   }
 
   /** Names the members that must return before the site can change, or another remedy. */
   private unchanged(): MessageFields {
-    const { members, peers, majority } = this.deps.replica();
+    const { members, peers, majority } = this.deps.driver.view();
     const away = members.filter(
       (member) =>
-        member.kiosk !== this.deps.kiosk && !peers.some((peer) => peer.kiosk === member.kiosk && peer.incarnation === member.incarnation),
+        member.kiosk !== this.deps.self.id && !peers.some((peer) => peer.kiosk === member.kiosk && peer.incarnation === member.incarnation),
     );
-    if (away.length === 0 || majority || this.deps.view().role === 'removed') return unable('changed', this.deps);
+    if (away.length === 0 || majority || this.deps.feed.view.role === 'removed') return unable('changed', this.deps);
     return messageFields(
       'majority_away',
       away.map(({ kiosk }) => kiosk),
-      this.deps.site,
+      this.deps.files.site.site,
     );
   }
 

@@ -2,33 +2,39 @@ import type { Refusal, Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { heldIn } from '../../../shared/domain/holds';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { recoveryTime } from '../../engine';
 import { unknownEvent } from '../../tickets';
-import type { HandlerDeps } from './deps';
+import type { HandlerDeps } from './submitter';
 
 /** Recovers a site that has lost its majority. Refused while a majority is reached, and at a removed kiosk. */
 export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Response {
   const refuse = (reason: Refusal['reason'], words: MessageFields): Refusal => ({ ok: false, op: 'recover', reason, ...words });
-  const problem = deps.problem();
+  const problem = deps.engine.problem;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
-  const replica = deps.replica();
-  if (site !== deps.site) return refuse('bad_request', messageFields('other_site', deps.site, site));
+  const replica = deps.driver.view();
+  if (site !== deps.files.site.site) return refuse('bad_request', messageFields('other_site', deps.files.site.site, site));
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
   // A removed kiosk never reaches a majority, even while the members go on selling.
-  if (deps.view().role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
+  if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
   if (replica.majority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // The log can't be recovered while a snapshot replaces it.
   if (replica.fetching !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
-  const events = deps.tickets().events();
+  const events = deps.engine.tickets.events();
   const known = events.map(({ id }) => id);
   const unknown = heldBack.find(({ event }) => !known.includes(event));
   if (unknown !== undefined) return refuse('unknown_event', unknownEvent(unknown.event, known));
-  const away = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.kiosk);
+  const away = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
   const silent = events.filter((event) => event.remaining + heldIn(event) > 0 && !heldBack.some((known) => known.event === event.id));
   if (nothingSince !== true && silent.length > 0) {
     const asked = silent.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', messageFields('recover_asks', site, asked, away));
   }
-  const sold = deps.tickets().programme.heldBack(heldBack);
-  deps.recover(sold.length === 0 ? undefined : sold);
-  return { ok: true, op: 'recover', generation: deps.replica().generation, away };
+  const sold = deps.engine.tickets.programme.heldBack(heldBack);
+  const at = recoveryTime(deps.engine.guard.soldAt, Date.now());
+  deps.driver.input({ type: 'recover', at, ...(sold.length === 0 ? {} : { heldBack: sold }) });
+  const { generation } = deps.driver.view();
+  deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
+  // The handshake names the generation, so all links are made again.
+  deps.links.relink();
+  return { ok: true, op: 'recover', generation, away };
 }

@@ -3,7 +3,6 @@ import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../../shared/commands/output';
 import { Tickets } from '../../tickets';
 import { batch, buy, event, founding } from '../../tickets/fixtures';
-import type { HandlerDeps } from './deps';
 import { refunds } from './refunds';
 
 it('lists what is left to refund of cancelled events, with totals', async () => {
@@ -11,7 +10,7 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
   tickets.apply(1, founding(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
-  const list = (of?: string) => refunds({ op: 'refunds', event: of }, { tickets: () => tickets } as HandlerDeps);
+  const list = (of?: string) => refunds({ op: 'refunds', event: of }, tickets);
   run(buy('a', '2 gala + 1 match'), { ...buy('b', '1 gala/child'), payment: { kind: 'card' } }, buy('c', '1 match'));
   expect(formatResponse(await list(), 'USD')).toBe('nothing is left to refund');
   run({ op: 'event', ...base('cancel'), action: { kind: 'cancel', event: 'gala' } });
@@ -35,7 +34,7 @@ it('counts the cash of a sale with two cancelled events once, and names used tic
   run({ op: 'admit', ...base('in'), action: 'in', sale: '2.1', event: 'gala', number: 1, gate: 'gala' });
   for (const of of ['gala', 'match']) run({ op: 'event', ...base(of), action: { kind: 'cancel', event: of } });
   expect(
-    formatResponse(await refunds({ op: 'refunds' }, { tickets: () => tickets } as HandlerDeps), 'USD')
+    formatResponse(await refunds({ op: 'refunds' }, tickets), 'USD')
       .split('\n')
       .sort(),
   ).toEqual([

@@ -3,17 +3,15 @@ import type { Response } from '../../../shared/api/responses';
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/refunds';
 import type { Paid } from '../../../shared/domain/payment';
 import { computeRefund } from '../../../shared/domain/takings';
-import { SaleMatcher, unknownEvent } from '../../tickets';
-import type { HandlerDeps } from './deps';
+import { SaleMatcher, type Tickets, unknownEvent } from '../../tickets';
 
-/** Most sales in one answer. */
+/** Most sales in one response. */
 const LISTED_MAX = 100;
 /** Rows per turn of the event loop. */
 const SLICE_ROWS = 2_000;
 
 /** What is left to refund of cancelled events, as far as this kiosk knows: valid tickets that cost something. */
-export async function refunds({ event }: RefundsRequest, deps: HandlerDeps): Promise<Response> {
-  const tickets = deps.tickets();
+export async function refunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
   const events = tickets.events();
   if (event !== undefined && !events.some(({ id }) => id === event))
     return {

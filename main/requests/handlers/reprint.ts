@@ -2,30 +2,29 @@ import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
-import type { HandlerDeps } from './deps';
-import { refusing } from './responses';
+import { type HandlerDeps, refusing } from './submitter';
 
 const REPRINTS_KEPT = 1_000;
 
-/** The print queue of a window. @throws Error in words */
+/** The print queue of a window. @throws AppError if it refuses the job */
 export type PrintPort = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
 
 /** Puts tickets into the print queue of this kiosk's window, which claims and counts the copies. */
 export class Reprinter {
   /** Null without a window. */
   printer: PrintPort | null = null;
-  /** Earlier answers: a repeated request prints nothing. */
-  private readonly answers = new Map<string, ReprintResponse>();
+  /** Earlier responses: a repeated request prints nothing. */
+  private readonly responses = new Map<string, ReprintResponse>();
 
   constructor(private readonly deps: HandlerDeps) {}
 
   async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
     const refuse = refusing('reprint', requestId);
-    const before = this.answers.get(requestId);
+    const before = this.responses.get(requestId);
     if (before !== undefined) return before.sale === request.sale ? before : refuse('id_reused', messageFields('id_reused', requestId));
-    const problem = this.deps.problem();
+    const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    const sale = this.deps.sale(request.sale);
+    const sale = this.deps.engine.sale(request.sale);
     if (sale === null) return refuse('unknown_sale', messageFields('unknown_here', request.sale));
     if (sale.status !== 'live')
       return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', messageFields('no_tickets_left', sale.sale));
@@ -48,8 +47,8 @@ export class Reprinter {
       sale: sale.sale,
       copies: found.map((ticket) => ticket?.copy ?? 0),
     };
-    this.answers.set(requestId, response);
-    if (this.answers.size > REPRINTS_KEPT) this.answers.delete(this.answers.keys().next().value!);
+    this.responses.set(requestId, response);
+    if (this.responses.size > REPRINTS_KEPT) this.responses.delete(this.responses.keys().next().value!);
     return response;
   }
 }

@@ -7,9 +7,7 @@ import type { WriteOffRequest } from '../../../shared/commands/writeOff';
 import { messageFields } from '../../../shared/i18n/messages';
 import { readLedger } from '../../storage';
 import { Ledger } from '../../tickets';
-import type { HandlerDeps } from './deps';
-import { refusing } from './responses';
-import type { Submitter } from './submitter';
+import { type HandlerDeps, refusing, type Submitter } from './submitter';
 
 /** Frees nothing while the kiosk that holds the reserve is known to run. */
 export async function writeOff(
@@ -20,8 +18,8 @@ export async function writeOff(
 ): Promise<Response> {
   const { op, reserve: id, soldUpTo, timeoutMs } = request;
   const base = submitter.base(request, approver);
-  const reserve = deps.tickets().reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.escrow.reaches(reserve))
+  const reserve = deps.engine.tickets.reserves.get(id);
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.reaches(reserve))
     return refusing(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return submitter.submit({ op, ...base, reserve: id, soldUpTo }, timeoutMs);
 }
@@ -37,16 +35,17 @@ export async function importLedger(
   const refuse = refusing(op, requestId);
   const read = await readIfFile(file).catch(() => null);
   const first = read?.records[0];
-  if (read === null || first?.t !== 'begun' || first.uid !== deps.uid) return refuse('bad_request', messageFields('no_ledger', file));
+  if (read === null || first?.t !== 'begun' || first.uid !== deps.files.site.uid)
+    return refuse('bad_request', messageFields('no_ledger', file));
   const reports: Report[] = [];
-  for (const sale of new Ledger(deps.tickets, read.records).unreported()) {
+  for (const sale of new Ledger(() => deps.engine.tickets, read.records).unreported()) {
     const response = await submitter.submit({ op, ...submitter.base({ clerk }, approver), sale }, timeoutMs);
     if (!response.ok) return { ...response, requestId };
     if (response.op === op) reports.push(response);
   }
   const sales = reports.flatMap((report) => report.sales);
   if (read.tail === 'damaged') return refuse('not_allowed', messageFields('ledger_in_part', file, sales.length));
-  return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: deps.tickets().applied };
+  return { ok: true, op, requestId, sales, notes: reports.flatMap(({ notes }) => notes), slot: deps.engine.tickets.applied };
 }
 
 /** A pipe or a device could be read for ever. */

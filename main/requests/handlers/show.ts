@@ -2,8 +2,8 @@ import type { LogEntryView } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../../shared/commands/show';
 import { byDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { reserveAlarms } from '../../status/reserveViews';
-import type { HandlerDeps } from './deps';
+import { currentReserves, reserveAlarms } from '../../status/reserveViews';
+import type { HandlerDeps } from './submitter';
 
 /** Maximum commands per `show` page: more would block the kiosk for too long. */
 const SHOW_COMMANDS_MAX = 5_000;
@@ -12,17 +12,19 @@ const SHOW_STEP = 64;
 
 /** The state, and a page of the log. */
 export async function show(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
-  const { history, reads } = deps;
-  const asked = request.confirm !== false && deps.problem() === null;
-  const confirmed = asked && (await reads.confirm());
-  const replica = deps.replica();
-  const tickets = deps.tickets();
+  const { history, engine, driver } = deps;
+  const asked = request.confirm !== false && deps.engine.problem === null;
+  const confirmed = asked && (await driver.confirm());
+  const replica = deps.driver.view();
+  const tickets = deps.engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const { last } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
-  const events = byDate(tickets.events(), deps.siteTime()).filter((event) => request.event === undefined || event.id === request.event);
+  const events = byDate(tickets.events(), deps.engine.siteTime).filter(
+    (event) => request.event === undefined || event.id === request.event,
+  );
   const to = from + limit - 1;
-  const reserves = deps.reserves();
+  const reserves = currentReserves(deps.driver);
   const alarms = reserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,
@@ -52,7 +54,7 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
     ok: true,
     op: 'show',
     confirmed,
-    ...(confirmed ? {} : { ageSeconds: reads.ageSeconds() }),
+    ...(confirmed ? {} : { ageSeconds: engine.reads.ageSeconds(driver.now()) }),
     state,
     log,
     firstSlot: history.firstSlot,

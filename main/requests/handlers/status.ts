@@ -2,24 +2,25 @@ import { formatBallot } from '../../../shared/ballot';
 import type { StatusResponse } from '../../../shared/commands/status';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { APP_VERSION } from '../../../shared/version';
-import { RUNTIME } from '../../status/runtime';
-import type { HandlerDeps } from './deps';
+import { currentReserves } from '../../status/reserveViews';
+import { RUNTIME } from '../../status/view';
+import type { HandlerDeps } from './submitter';
 
 export function status(deps: HandlerDeps): StatusResponse {
-  const replica = deps.replica();
-  const problem = deps.problem();
-  const { role, reason, kiosks, warnings, site } = deps.view();
-  const [reserves, reserve] = [deps.reserves(), deps.escrow.view()];
+  const replica = deps.driver.view();
+  const problem = deps.engine.problem;
+  const { role, reason, kiosks, warnings, site } = deps.feed.view;
+  const [reserves, reserve] = [currentReserves(deps.driver), deps.engine.escrow.view()];
   return {
     ok: true,
     op: 'status',
-    kiosk: deps.kiosk,
+    kiosk: deps.self.id,
     currency: site.currency,
-    incarnation: deps.incarnation,
+    incarnation: deps.engine.config.self.incarnation,
     role,
     leader: problem === null ? replica.leader : null,
     ballot: formatBallot(replica.ballot),
-    applied: deps.tickets().applied,
+    applied: deps.engine.tickets.applied,
     committed: replica.commitIndex,
     members: replica.members.map(({ kiosk }) => kiosk),
     connected: problem === null ? [...replica.connected].sort((a, b) => a - b) : [],

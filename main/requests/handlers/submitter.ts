@@ -1,77 +1,150 @@
 import { randomBytes } from 'node:crypto';
-import type { Refusal, Response } from '../../../shared/api/responses';
+import type { CommandResult, Refusal, Response } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { OPERATOR } from '../../../shared/domain/clerks';
-import { messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
-import type { Outcome } from '../../kiosk/pendingRequests';
-import { HOUSEKEEPING_MS, NO_MAJORITY_MS } from '../../kiosk/timing';
-import type { HandlerDeps } from './deps';
-import { refusing, resultResponse, unable, unanswered } from './responses';
+import type { KioskSpec } from '../../../shared/domain/site';
+import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';
+import { type Engine, NO_MAJORITY_MS, type Outcome } from '../../engine';
+import type { History } from '../../history/history';
+import type { Driver } from '../../kiosk/driver';
+import type { Links } from '../../mesh/links';
+import type { SiteFiles } from '../../site/siteFiles';
+import type { ViewFeed } from '../../status/viewFeed';
 
 const PROCESS_ID_BYTES = 6;
+/** How often a request checks whether a starting kiosk has read its log. */
+const POLL_MS = 100;
 
-/** Puts the commands of this kiosk's clients into the log, and returns the log's answers. */
+/** The parts of a kiosk that handlers use. */
+export interface HandlerDeps {
+  readonly self: KioskSpec;
+  readonly files: SiteFiles;
+  readonly history: History;
+  readonly engine: Engine;
+  readonly driver: Driver;
+  readonly links: Links;
+  readonly feed: ViewFeed;
+  readonly kiosk: { stop(): Promise<void> };
+  readonly log: (line: string) => void;
+}
+
+/** Where a clerk's command is saved before it is sent. `Actions` implements this. */
+export interface Outbox {
+  /** Resolves with a refusal if the command must not be sent. */
+  save(command: Command): Promise<Refusal | null>;
+}
+
+/** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
 export class Submitter {
   private readonly processId = randomBytes(PROCESS_ID_BYTES).toString('hex');
   private counter = 0;
 
-  constructor(private readonly deps: HandlerDeps) {}
+  constructor(
+    private readonly deps: HandlerDeps,
+    private readonly outbox: Outbox,
+  ) {}
 
   newId(): string {
     this.counter += 1;
-    return `k${this.deps.kiosk}-${this.processId}:${this.counter}`;
+    return `k${this.deps.self.id}-${this.processId}:${this.counter}`;
   }
 
-  /** The members that all commands have. @param approver the manager whose PIN allowed it */
+  /** Returns the fields that all commands have. @param approver the manager whose PIN allowed it */
   base(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver: string | undefined) {
     const requestId = request.id ?? this.newId();
     return {
       requestId,
-      kiosk: this.deps.kiosk,
+      kiosk: this.deps.self.id,
       clerk: request.clerk ?? OPERATOR,
-      issued: this.deps.pendingRequests.issued(requestId) ?? this.deps.tickets().applied,
-      at: this.deps.siteTime(),
+      issued: this.deps.engine.requests.issued(requestId) ?? this.deps.engine.tickets.applied,
+      at: this.deps.engine.siteTime,
       ...(approver === undefined ? {} : { approver }),
     };
   }
 
-  /** The clerk's open drawer at this kiosk. */
+  /** Returns the field that names the clerk's open shift at this kiosk, if there is one. */
   drawer(clerk: string): { shift?: number } {
-    const open = this.deps.tickets().shifts.findOpen(this.deps.kiosk, clerk);
+    const open = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id, clerk);
     return open === null ? {} : { shift: open.shift };
   }
 
   async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
     const { op, requestId } = command;
-    const outcome = (await this.unready(op, requestId)) ?? (await this.outcome(command, timeoutMs));
+    const outcome = (await this.checkReady(op, requestId)) ?? (await this.outcome(command, timeoutMs));
     return 'ok' in outcome ? outcome : resultResponse(op, requestId, outcome.result);
   }
 
-  /** Why nothing can be submitted; null if it can. Waits a moment if the kiosk has just started: it may be reading its log. */
-  async unready(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
+  /** Returns a refusal if nothing can be submitted. A kiosk that has just started may be reading its log, so this waits a moment. */
+  async checkReady(op: Command['op'], requestId: string, notDone: NotDone = findLoggedDefinition(op).notDone): Promise<Refusal | null> {
     const { deps } = this;
     const refuse = refusing(op, requestId);
-    const problem = deps.problem();
+    const problem = deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
-    while (deps.tickets().applied === 0 && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, HOUSEKEEPING_MS));
-    return deps.tickets().applied > 0 && !deps.isEarly() ? null : refuse('no_majority', unable(notDone, deps));
+    while (deps.engine.tickets.applied === 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    return deps.engine.tickets.applied > 0 && !deps.files.credentials.early ? null : refuse('no_majority', unable(notDone, deps));
   }
 
-  /** What became of a command, or why that is not known. */
+  /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
   async outcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
     // Not final: another kiosk may know this request, if this one is behind.
-    if (this.deps.tickets().isTooNew(command) && this.deps.tickets().answer(command) === null)
+    if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.answer(command) === null)
       return refusing(op, requestId)('no_majority', messageFields('not_yet'));
-    const unsaved = await this.deps.actions.save(command);
+    const unsaved = await this.outbox.save(command);
     if (unsaved !== null) return unsaved;
-    const outcome = await this.deps.pendingRequests.start(command, timeoutMs);
+    const outcome = await this.deps.driver.request(command, timeoutMs);
     if (outcome.kind === 'applied') return outcome;
-    return refusing(op, requestId)(...unanswered(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
+    return refusing(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).notDone, this.deps));
   }
+}
+
+/** Returns a function that makes refusals for one request. */
+export function refusing(op: string, requestId: string) {
+  return (reason: Refusal['reason'], words: MessageFields): Refusal => ({ ok: false, op, requestId, reason, ...words });
+}
+
+/** Turns the log's result into a response. Membership changes have responses of their own. */
+export function resultResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
+  if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
+    return refusing(op, requestId)('id_reused', messageFields('id_reused', requestId));
+  if (result.ok && result.op === 'buy') {
+    // The fields are listed because a rest pattern takes as long as the sale itself.
+    const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
+    const event = items[0]!.event;
+    const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);
+    const response = { ok: true, op: 'buy', sale, items, total, payment, shift, remaining, slot, requestId, event, tickets } as const;
+    if (unreported) return { ...response, unreported };
+    return voided === undefined ? response : { ...response, voided };
+  }
+  const { duplicate: _, ...fields } = result;
+  if (!fields.ok) return { ...fields, op, requestId };
+  return 'items' in fields ? { ...fields, requestId, tickets: fields.items.flatMap((item) => item.tickets) } : { ...fields, requestId };
+}
+
+/** Explains why a request ended without a result. @param notDone what was not done, or may not have been */
+export function explainOutcome(
+  outcome: Exclude<Outcome, { kind: 'applied' }>,
+  requestId: string,
+  notDone: NotDone,
+  deps: HandlerDeps,
+): [Refusal['reason'], MessageFields] {
+  switch (outcome.kind) {
+    case 'no_majority':
+      return ['no_majority', unable(notDone, deps)];
+    case 'timeout':
+      return ['timeout', messageFields('unknown_yet', requestId)];
+    case 'faulty':
+      return ['faulty', toMessageFields(deps.engine.problem ?? localized('stopped'))];
+  }
+}
+
+/** Says that the request never left this kiosk, and gives the reason that its screen shows. */
+export function unable(notDone: NotDone, { self, feed }: HandlerDeps): MessageFields {
+  const { reserve, why } = feed.view;
+  if (reserve?.alone) return messageFields('only_selling', notDone);
+  return messageFields('unable', notDone, why, self.id);
 }

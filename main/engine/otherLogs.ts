@@ -1,7 +1,12 @@
 import type { Incarnation, KioskId } from '../../shared/ballot';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { LogStatus } from '../log/messages';
-import { HELD_BACK_MS, JUST_OPENED_MS } from './timing';
+import type { Millis } from '../paxos';
+
+/** A kiosk with another log counts as running for this long after it was last heard. */
+export const HELD_BACK_MS = 15_000;
+/** A site that has been open this long continues to sell when it meets a kiosk that was recovered meanwhile. */
+export const JUST_OPENED_MS = 10_000;
 
 /** When a log was in use, by the monotonic clock. */
 interface Use {
@@ -36,11 +41,8 @@ interface OtherLog extends Use {
 export class OtherLogs {
   private readonly heard = new Map<KioskId, OtherLog>();
 
-  constructor(private readonly now: () => number) {}
-
-  /** @param status what the kiosk just said about its log */
-  hear(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus): void {
-    const now = this.now();
+  /** Records what a kiosk has just said about its log. */
+  hear(kiosk: KioskId, { openMs, soldMs, recoveries }: LogStatus, now: Millis): void {
     this.heard.set(kiosk, {
       openSince: openMs === null ? null : now - openMs,
       soldAt: soldMs === null ? null : now - soldMs,
@@ -49,16 +51,16 @@ export class OtherLogs {
     });
   }
 
-  /** Why this kiosk has to hold back; null if it may sell. */
-  holdsBack(own: OwnLog): LocalizedMessage | null {
+  /** Returns why this kiosk has to hold back; null if it may sell. */
+  holdsBack(own: OwnLog, now: Millis): LocalizedMessage | null {
     const stillAlive = own.recoveries.map((): KioskId[] => []);
     let reason: LocalizedMessage | null = null;
-    for (const { kiosk, other, fork, mine, theirs } of this.others(own)) {
+    for (const { kiosk, other, fork, mine, theirs } of this.others(own, now)) {
       if (mine !== undefined && theirs !== undefined) {
         if (theirs.at < mine.at) reason = localized('recovered_twice', kiosk, own.kiosk);
       } else if (mine !== undefined) {
         if (mine.before.includes(kiosk) && usedSince(other, mine.at, other.heardAt)) stillAlive[fork]!.push(kiosk);
-      } else if (theirs !== undefined && !usedSince(own, theirs.at, this.now())) {
+      } else if (theirs !== undefined && !usedSince(own, theirs.at, now)) {
         reason = localized('older_generation', kiosk, other.recoveries.length + 1, own.kiosk);
       }
     }
@@ -71,21 +73,25 @@ export class OtherLogs {
     );
   }
 
-  /** For a kiosk without a majority: where the site continues without it, and what to do; null if it doesn't. */
-  successor(own: OwnLog): LocalizedMessage | null {
-    const found = this.others(own).find(({ mine, theirs }) => mine === undefined && theirs !== undefined);
+  /** Returns a message that names a kiosk at which the site continues in a newer generation; null if none is heard. */
+  successor(own: OwnLog, now: Millis): LocalizedMessage | null {
+    const found = this.others(own, now).find(({ mine, theirs }) => mine === undefined && theirs !== undefined);
     return found === undefined ? null : localized('older_generation', found.kiosk, found.other.recoveries.length + 1, own.kiosk);
   }
 
   /** The kiosks with another log, each with the first recovery that differs. */
-  private others(own: OwnLog) {
-    const now = this.now();
+  private others(own: OwnLog, now: Millis) {
     for (const [kiosk, { heardAt }] of this.heard) if (now - heardAt > HELD_BACK_MS) this.heard.delete(kiosk);
     return [...this.heard].map(([kiosk, other]) => {
       const fork = firstDifference(own.recoveries, other.recoveries);
       return { kiosk, other, fork, mine: own.recoveries[fork], theirs: other.recoveries[fork] };
     });
   }
+}
+
+/** Reports whether two kiosks have different logs. A kiosk that has no log yet can learn either, so it differs from none. */
+export function isOtherLog(a: LogStatus, b: LogStatus): boolean {
+  return a.generation > 0 && b.generation > 0 && (a.generation !== b.generation || a.recovery !== b.recovery);
 }
 
 function firstDifference(a: readonly Recovered[], b: readonly Recovered[]): number {

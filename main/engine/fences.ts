@@ -1,18 +1,11 @@
 import type { Slot } from '../../shared/ballot';
+import type { Fence, FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
-import type { Fence, FenceKind, FencesByKind } from '../storage';
-import { FENCE_MS } from './timing';
+import type { Millis } from '../paxos';
+import type { EngineDeps } from './effects';
 
-export interface FencesDeps {
-  /** The commit index of this kiosk, and of each linked one. */
-  readonly progress: () => { readonly commitIndex: Slot; readonly peers: readonly { readonly commitIndex: Slot }[] };
-  /** Whether this kiosk is a member, according to its own log. */
-  readonly isMember: () => boolean;
-  /** Resolves once the fences are durable. */
-  readonly write: (fences: FencesByKind) => Promise<void>;
-  readonly onSaved: () => void;
-  readonly onFault: (error: Error) => void;
-}
+/** A fence stays for at least this long after its cause was last seen. A kiosk that refuses a link repeats that every two seconds. */
+export const FENCE_MS = 5_000;
 
 /**
  * A fence is a reason not to sell that a kiosk has learned outside its log, for example from a handshake. It stops offline sales at once,
@@ -21,14 +14,13 @@ export interface FencesDeps {
  */
 export class Fences {
   private current: FencesByKind;
-  private writing = Promise.resolve();
-  /** When each fence was last raised in this run, by the monotonic clock. */
-  private readonly raisedAt = new Map<FenceKind, number>();
+  /** When each fence was last raised in this run. */
+  private readonly raisedAt = new Map<FenceKind, Millis>();
 
   /** @param durable the fences that earlier runs have written */
   constructor(
+    private readonly deps: EngineDeps,
     private durable: FencesByKind,
-    private readonly deps: FencesDeps,
   ) {
     this.current = durable;
   }
@@ -55,15 +47,15 @@ export class Fences {
     return fence?.liftedAt === undefined ? (fence?.reason ?? null) : null;
   }
 
-  /** Resolves when the writes so far have ended. It never rejects: a failure goes to `onFault`. */
-  flush(): Promise<void> {
-    return this.writing;
+  /** These fences have reached the disk. */
+  onSaved(fences: FencesByKind): void {
+    this.durable = fences;
   }
 
   /** Raises a fence. Call it whenever the cause is seen; a repeat writes nothing. */
   raise(kind: FenceKind, fence: { reason: LocalizedMessage } | { removedFrom: Slot }): void {
     if (this.wasAddedAgain(fence)) return;
-    this.raisedAt.set(kind, performance.now());
+    this.raisedAt.set(kind, this.deps.now());
     const old = this.current[kind];
     const isKnown = 'reason' in fence ? fence.reason.code === old?.reason?.code : fence.removedFrom <= (old?.removedFrom ?? -1);
     if (!isKnown || old?.liftedAt !== undefined) this.save(kind, fence);
@@ -72,32 +64,34 @@ export class Fences {
   /** Lifts the fences whose cause is gone. Call it while this kiosk reaches a serving leader. */
   lift(): void {
     for (const [kind, fence] of Object.entries(this.current) as [FenceKind, Fence][]) {
-      if (fence.liftedAt !== undefined || !this.deps.isMember()) continue;
-      const isRecent = performance.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MS;
+      if (fence.liftedAt !== undefined || !this.isMember) continue;
+      const isRecent = this.deps.now() - (this.raisedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < FENCE_MS;
       if (isRecent && !this.wasAddedAgain(fence)) continue;
-      const { commitIndex, peers } = this.deps.progress();
+      const { commitIndex, peers } = this.replica;
       this.save(kind, { ...fence, liftedAt: Math.max(commitIndex, ...peers.map((peer) => peer.commitIndex)) });
     }
   }
 
   /** A lifted fence still applies while the log is older than the lifting: during catch-up, or after a power cut. */
   private applies({ liftedAt }: Fence): boolean {
-    return liftedAt === undefined || this.deps.progress().commitIndex < liftedAt;
+    return liftedAt === undefined || this.replica.commitIndex < liftedAt;
   }
 
   private wasAddedAgain({ removedFrom }: Fence): boolean {
-    return removedFrom !== undefined && this.deps.progress().commitIndex >= removedFrom && this.deps.isMember();
+    return removedFrom !== undefined && this.replica.commitIndex >= removedFrom && this.isMember;
   }
 
   private save(kind: FenceKind, fence: Fence): void {
-    const { write, onSaved, onFault } = this.deps;
-    const fences = { ...this.current, [kind]: fence };
-    this.current = fences;
-    this.writing = this.writing
-      .then(() => write(fences))
-      .then(() => {
-        this.durable = fences;
-        onSaved();
-      }, onFault);
+    this.current = { ...this.current, [kind]: fence };
+    this.deps.emit({ type: 'save-fences', fences: this.current });
+  }
+
+  private get replica() {
+    return this.deps.replica.view(this.deps.now());
+  }
+
+  /** Whether this kiosk is a member, according to its own log. */
+  private get isMember(): boolean {
+    return this.deps.tickets().isMember(this.deps.config.self.incarnation);
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toEnglish } from '../../shared/i18n/messages';
 import { LOCALITY } from '../../shared/testing/locality';
-import { localityWarning } from './locality';
+import { localityWarning } from './status';
 
 it('warns of a site file that differs from the log', () => {
   expect(localityWarning(LOCALITY, null)).toBeNull();

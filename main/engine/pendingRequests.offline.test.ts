@@ -1,7 +1,7 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { buy } from '../tickets/fixtures';
 import { Office } from '../tickets/testing/office';
-import { PendingRequests } from './pendingRequests';
+import { makeRequests } from './testing/clients';
 
 const BUY = buy('a', '1 match');
 
@@ -9,25 +9,16 @@ const BUY = buy('a', '1 match');
 function inFlight(soldOffline: boolean) {
   const office = new Office();
   office.sellOffline('a', '1 match');
-  const propose = vi.fn();
-  const requests = new PendingRequests({
-    now: () => 0,
-    propose,
-    withdraw: vi.fn(),
-    known: () => null,
-    selling: () => false,
-    alone: () => true,
-    soldOffline: () => soldOffline,
-  });
-  const outcome = requests.start(BUY, 5_000);
+  const { world, requests, start } = makeRequests({ soldOffline });
+  const outcome = start(BUY, 5_000);
   requests.onInFlight('a');
-  return { requests, outcome, propose, fromLedger: office.ledger.answer(BUY)!, fromLog: office.give(BUY)! };
+  return { requests, outcome, world, start, fromLedger: office.ledger.answer(BUY)!, fromLog: office.give(BUY)! };
 }
 
 it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {
   const { requests, outcome, fromLedger, fromLog } = inFlight(true);
   requests.onBatch([BUY], [fromLog], 4);
-  requests.onAnswered(BUY, fromLedger);
+  requests.onLedgerResult(BUY, fromLedger);
   expect(await outcome).toMatchObject({ result: { items: [{ tickets: [1] }] } });
 });
 
@@ -39,10 +30,10 @@ it('an offline sale has an unknown outcome if the disk fails after that try was 
 });
 
 it("another request with the same id does not get the ledger's answer to the first", async () => {
-  const { requests, propose, fromLedger } = inFlight(true);
-  const other = requests.start(buy('a', '2 match'), 5_000);
-  requests.onAnswered(BUY, fromLedger);
-  expect(propose).toHaveBeenCalledTimes(3);
+  const { requests, world, start, fromLedger } = inFlight(true);
+  const other = start(buy('a', '2 match'), 5_000);
+  requests.onLedgerResult(BUY, fromLedger);
+  expect(world.proposed).toHaveLength(3);
   requests.fail();
   expect(await other).toEqual({ kind: 'timeout' });
 });

@@ -1,65 +1,66 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { FencesByKind } from '../../shared/domain/fences';
 import { localized } from '../../shared/i18n/messages';
 import { readFences, writeFences } from '../storage';
-import { Fences } from './fences';
-import { FENCE_MS } from './timing';
+import type { EngineDeps } from './effects';
+import { FENCE_MS, Fences } from './fences';
 
 const reason = localized('own_certificate_revoked', 3);
 let folder: string;
 
 beforeEach(async () => {
-  vi.useFakeTimers({ toFake: ['performance'] });
   folder = await mkdtemp(path.join(tmpdir(), 'qk-fences-'));
 });
-afterEach(async () => {
-  vi.useRealTimers();
-  await rm(folder, { recursive: true });
-});
+afterEach(() => rm(folder, { recursive: true }));
 
 async function start(commitIndex = 10) {
-  const log = { commitIndex, peers: [{ commitIndex }], isMember: true };
-  const calls = { onSaved: vi.fn(), onFault: vi.fn() };
-  const fences = new Fences(await readFences(folder), {
-    progress: () => log,
-    isMember: () => log.isMember,
-    write: (all) => writeFences(folder, all),
-    ...calls,
-  });
-  return { fences, log, ...calls };
+  const log = { now: 0, commitIndex, peers: [{ commitIndex }], isMember: true };
+  const writes: FencesByKind[] = [];
+  const deps = {
+    config: { self: {} },
+    replica: { view: () => log },
+    tickets: () => ({ isMember: () => log.isMember }),
+    now: () => log.now,
+    emit: (effect: { fences: FencesByKind }) => writes.push(effect.fences),
+  };
+  const fences = new Fences(deps as unknown as EngineDeps, await readFences(folder));
+  const flush = async () => {
+    await writeFences(folder, writes.at(-1)!);
+    fences.onSaved(writes.at(-1)!);
+  };
+  return { fences, log, writes, flush };
 }
 
 it('a fence applies at once, is shown when it is durable, and survives a restart', async () => {
-  const { fences } = await start();
+  const { fences, flush } = await start();
   expect(fences.isFenced).toBe(false);
   fences.raise('removed', { removedFrom: 30 });
   fences.raise('revoked', { reason });
   expect([fences.isFenced, fences.removedFrom, fences.reason]).toEqual([true, null, null]);
-  await fences.flush();
+  await flush();
   for (const run of [fences, (await start()).fences]) expect([run.isFenced, run.removedFrom, run.reason]).toEqual([true, 30, reason]);
 });
 
 it('a fence stays, without further writes, while one kiosk refuses this one and another links with it', async () => {
-  const { fences, onSaved } = await start();
+  const { fences, log, writes } = await start();
   for (let refusal = 0; refusal < 5; refusal += 1) {
     fences.raise('revoked', { reason });
-    vi.advanceTimersByTime(FENCE_MS / 2);
+    log.now += FENCE_MS / 2;
     fences.lift();
   }
-  await fences.flush();
-  expect(onSaved).toHaveBeenCalledOnce();
-  vi.advanceTimersByTime(FENCE_MS);
+  expect(writes).toHaveLength(1);
+  log.now += FENCE_MS;
   fences.lift();
   expect(fences.isFenced).toBe(false);
   fences.raise('revoked', { reason });
   expect(fences.isFenced).toBe(true);
-  await fences.flush();
 });
 
 it('a removal ends when the kiosk is a member again and has caught up, unless a power cut takes those entries', async () => {
-  const { fences, log } = await start();
+  const { fences, log, flush } = await start();
   fences.raise('removed', { removedFrom: 30 });
   for (const step of [{}, { commitIndex: 35, isMember: false }, { commitIndex: 40, isMember: true, peers: [{ commitIndex: 42 }] }]) {
     Object.assign(log, step);
@@ -69,7 +70,7 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
   log.commitIndex = 42;
   // A kiosk that has missed the addition repeats the old news.
   fences.raise('removed', { removedFrom: 30 });
-  await fences.flush();
+  await flush();
   expect(fences.isFenced).toBe(false);
   expect((await start(42)).fences.isFenced).toBe(false);
   expect((await start(10)).fences.isFenced).toBe(true);
@@ -77,18 +78,9 @@ it('a removal ends when the kiosk is a member again and has caught up, unless a 
 
 it('a damaged file is a fence until the kiosk reaches a leader', async () => {
   await writeFile(path.join(folder, 'fences.json'), '{"remo');
-  const { fences } = await start();
+  const { fences, flush } = await start();
   expect([fences.isFenced, fences.reason?.code]).toEqual([true, 'fences_unreadable']);
   fences.lift();
-  await fences.flush();
+  await flush();
   expect((await start()).fences.isFenced).toBe(false);
-});
-
-it('a fence that cannot be written stops the kiosk', async () => {
-  const { fences, onFault } = await start();
-  await mkdir(path.join(folder, 'fences.json'));
-  fences.raise('removed', { removedFrom: 30 });
-  await fences.flush();
-  expect(onFault).toHaveBeenCalledOnce();
-  expect([fences.isFenced, fences.removedFrom]).toEqual([true, null]);
 });

@@ -1,0 +1,255 @@
+import type { CommandResult } from '../../shared/api/responses';
+import type { KioskId, Slot } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
+import type { ChangeCommand } from '../../shared/commands/change';
+import type { RequestId } from '../../shared/commands/fields';
+import type { AppliedEntry } from '../log/appliedEntry';
+import type { Millis } from '../paxos';
+import type { EngineDeps, Outcome, RequestEvent } from './effects';
+
+/** A request that can't leave this kiosk is refused after this long without a leader. The documented limit is 1 s. */
+export const NO_MAJORITY_MS = 900;
+
+interface PendingRequest {
+  readonly handle: number;
+  readonly command: Command;
+  /** No earlier request with this id is known here. */
+  readonly first: boolean;
+  readonly startedAt: Millis;
+  readonly deadlineAt: Millis;
+  /** Set once a membership change is chosen. It then waits until the new members decide, or until the new `leader` leads. */
+  chosen: { readonly slot: Slot; readonly leader: KioskId | null } | null;
+}
+
+/** Where results are looked up. The engine implements this. */
+export interface Results {
+  /** Returns the result that the applied log has for the command; null if it has none, or if the ledger will respond. */
+  findResult(command: Command): CommandResult | null;
+  /** Reports whether the request was sold from the reserve. Its attempt through the log was abandoned, so that result does not count. */
+  wasSoldOffline(id: RequestId): boolean;
+}
+
+/**
+ * The requests for which this kiosk's clients are waiting. A request ends with its result, with `no_majority` or `faulty` if its
+ * command never left this kiosk, or with `timeout` if the outcome is unknown.
+ */
+export class PendingRequests {
+  /** Several clients may wait for the same request id. */
+  private readonly byId = new Map<RequestId, readonly PendingRequest[]>();
+  /** The requests whose membership change is chosen but not yet in force. */
+  private readonly chosenChanges = new Set<PendingRequest>();
+  /**
+   * The commands without a result that have left this kiosk or entered its journal or ledger. They may take effect at any time, so
+   * no client may be told that nothing was done. A command stays here after its client has stopped waiting.
+   */
+  private readonly inFlight = new Map<RequestId, Command>();
+
+  constructor(
+    private readonly deps: Pick<EngineDeps, 'rules' | 'now' | 'submit' | 'emit'>,
+    private readonly results: Results,
+  ) {}
+
+  /** Adds the commands that were in flight when the previous run ended. */
+  restore(commands: readonly Command[]): void {
+    for (const command of commands) this.inFlight.set(command.requestId, command);
+  }
+
+  /** Returns the field `issued` of a command that is in flight, which its retries must keep; null for any other request. */
+  issued(id: RequestId): Slot | null {
+    return this.inFlight.get(id)?.issued ?? null;
+  }
+
+  /** Returns the slot in which a membership change was chosen; null if it is not chosen yet. */
+  chosenAt(command: ChangeCommand): Slot | null {
+    for (const { chosen } of this.byId.get(command.requestId) ?? []) if (chosen !== null) return chosen.slot;
+    return null;
+  }
+
+  /** Reports whether a cancel of this request has started here and has no result yet. */
+  isBeingCancelled(id: RequestId): boolean {
+    for (const command of this.inFlight.values()) if (command.op === 'cancel' && command.target === id) return true;
+    return false;
+  }
+
+  /** Whether a client waits for a chosen membership change to come into force. */
+  get awaitsChange(): boolean {
+    return this.chosenChanges.size > 0;
+  }
+
+  /** Responds at once if the log already has the result, and otherwise proposes the command. */
+  start({ handle, command, timeoutMs }: RequestEvent): void {
+    const { requestId } = command;
+    const result = this.results.findResult(command);
+    if (result !== null && !(command.op === 'change' && result.ok)) {
+      this.deps.emit({ type: 'response', handle, outcome: { kind: 'applied', result, slot: null, own: false } });
+      return;
+    }
+    const startedAt = this.deps.now();
+    const others = this.byId.get(requestId) ?? [];
+    const first = others.length === 0 && !this.inFlight.has(requestId);
+    this.byId.set(requestId, [...others, { handle, command, first, startedAt, deadlineAt: startedAt + timeoutMs, chosen: null }]);
+    // A cancel is written to the journal at once, even without a leader.
+    if (command.op === 'cancel') this.inFlight.set(requestId, command);
+    this.deps.submit({ type: 'propose', command });
+  }
+
+  /** The command has left this kiosk, or has entered its journal or ledger. */
+  onInFlight(id: RequestId): void {
+    for (const { command } of this.byId.get(id) ?? []) this.inFlight.set(id, command);
+  }
+
+  /** The ledger has a durable result for this command. */
+  onLedgerResult(command: Command, result: CommandResult): void {
+    this.inFlight.delete(command.requestId);
+    for (const request of this.byId.get(command.requestId) ?? []) {
+      if (request.command === command)
+        this.respond(request, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result, fromLedger: true });
+      else {
+        // Another client used the same id, perhaps for something else. Its command needs a result of its own.
+        this.inFlight.set(command.requestId, request.command);
+        this.deps.submit({ type: 'propose', command: request.command });
+      }
+    }
+  }
+
+  onEntry({ slot, value, results }: AppliedEntry): void {
+    if (value.kind === 'batch') this.onBatch(value.commands, results, slot);
+    if (value.kind === 'configuration') this.onApplied(value.command, slot, true);
+  }
+
+  /** The commands of a slot were applied with these results. */
+  onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
+    // In a batch that has only buys, no command can have cancelled another.
+    const areCurrent = commands.every(({ op }) => op === 'buy');
+    for (const [index, command] of commands.entries()) {
+      const result = results[index];
+      // The result `lent` is not final: `Recalls` proposes the command again.
+      if (result?.ok !== false || result.reason !== 'lent') this.onApplied(command, slot, false, areCurrent ? result : undefined);
+    }
+  }
+
+  /**
+   * A command was applied.
+   * @param configuration whether its entry is a new configuration
+   * @param current its result, if nothing can have changed that since
+   */
+  onApplied(command: Command, slot: Slot, configuration: boolean, current?: CommandResult): void {
+    this.complete(command.requestId, command, slot, configuration, current);
+    // A cancel also decides the outcome of its target.
+    if (command.op === 'cancel' && !wasNotExecuted(this.results.findResult(command))) this.complete(command.target, command, slot, false);
+  }
+
+  /** A snapshot has replaced the state. Responds to the requests whose results are in it. */
+  onInstalled(): void {
+    const commands = [...this.inFlight.values(), ...[...this.all()].map(({ command }) => command)];
+    for (const command of commands) if (this.results.findResult(command) !== null) this.complete(command.requestId, null, null, false);
+  }
+
+  /**
+   * Responds to the membership changes that have come into force.
+   * @param inForce whether all chosen configurations are in force
+   * @param leader the current leader
+   */
+  onChanged(inForce: boolean, leader: KioskId | null): void {
+    for (const request of this.chosenChanges) {
+      const { slot, leader: wanted } = request.chosen!;
+      const isDone = wanted === null ? inForce : wanted === leader;
+      if (isDone) this.respond(request, { kind: 'applied', result: { ok: true, op: 'change', slot }, slot, own: true });
+    }
+  }
+
+  /**
+   * Ends the requests that have waited too long.
+   * @param expectsLeader whether this kiosk may sell, and a leader is reached or is being elected
+   * @param offline whether it sells from its reserve
+   */
+  tick(expectsLeader: boolean, offline: boolean): void {
+    const now = this.deps.now();
+    for (const request of this.all()) {
+      const { command, startedAt, deadlineAt } = request;
+      const isLate = now >= deadlineAt;
+      const isCutOff = !expectsLeader && now - startedAt >= NO_MAJORITY_MS;
+      if (!isLate && !isCutOff) continue;
+      // An addition may be waiting at the leader until the new kiosk has caught up.
+      const isWaitingAddition = expectsLeader && isAddition(command);
+      if (this.mayRefuse(command) && !isWaitingAddition) this.giveUp(request, { kind: 'no_majority' });
+      // An offline kiosk has customers to serve, so its printer and its clerk must not wait for the log.
+      else if (isLate || (offline && command.op !== 'buy' && command.op !== 'change')) this.giveUp(request, { kind: 'timeout' });
+    }
+  }
+
+  /** Ends all requests, because the kiosk has halted. */
+  fail(): void {
+    for (const request of this.all()) this.respond(request, { kind: this.mayRefuse(request.command) ? 'faulty' : 'timeout' });
+  }
+
+  /**
+   * Responds to all clients that wait for this request id.
+   * @param applied the command that was applied at `slot`; null if a snapshot skipped it
+   */
+  private complete(id: RequestId, applied: Command | null, slot: Slot | null, configuration: boolean, current?: CommandResult): void {
+    this.inFlight.delete(id);
+    for (const request of this.byId.get(id) ?? []) {
+      const { command } = request;
+      const isOwn = applied !== null && request.first && isSameAttempt(command, applied);
+      // Another request may use the same id for something else, so each gets the log's result for its own command.
+      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.results.wasSoldOffline(id);
+      const result = isCurrent ? current : this.results.findResult(command);
+      if (result === null) {
+        if (this.results.wasSoldOffline(id)) this.inFlight.set(id, command);
+        continue;
+      }
+      const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;
+      // A repeated change is in the log twice. The first entry decides when it is in force.
+      const repeated = result.ok && result.op === 'change' && (slot === null || result.slot < slot);
+      if (result.ok && result.op === 'change' && (configuration || repeated || leader !== null)) {
+        request.chosen ??= { slot: result.slot, leader };
+        this.chosenChanges.add(request);
+      } else this.respond(request, { kind: 'applied', result, slot, own: isOwn });
+    }
+  }
+
+  /** Whether the client may be told that nothing was done. A waiting request has a result if it is a change that is not yet in force. */
+  private mayRefuse(command: Command): boolean {
+    return this.deps.rules.mayRefuse(this.inFlight.has(command.requestId)) && this.results.findResult(command) === null;
+  }
+
+  /**
+   * Ends a request without a result. Additions and cancels continue by themselves. Any other command is no longer sent to the leader,
+   * but may still take effect if it is in flight.
+   */
+  private giveUp(request: PendingRequest, outcome: Outcome): void {
+    const { command } = request;
+    const continues = command.op === 'cancel' || (isAddition(command) && outcome.kind === 'timeout');
+    const othersWait = (this.byId.get(command.requestId)?.length ?? 0) > 1;
+    if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
+    this.respond(request, outcome);
+  }
+
+  private *all(): Generator<PendingRequest> {
+    for (const same of this.byId.values()) yield* same;
+  }
+
+  private respond(request: PendingRequest, outcome: Outcome): void {
+    const { requestId } = request.command;
+    const others = this.byId.get(requestId)?.filter((other) => other !== request) ?? [];
+    if (others.length === 0) this.byId.delete(requestId);
+    else this.byId.set(requestId, others);
+    this.chosenChanges.delete(request);
+    this.deps.emit({ type: 'response', handle: request.handle, outcome });
+  }
+}
+
+function isAddition(command: Command): command is ChangeCommand {
+  return command.op === 'change' && command.change.kind === 'add';
+}
+
+/** Reports whether the log refused a command only because of its id or its age. Such a cancel has no effect on its target. */
+function wasNotExecuted(result: CommandResult | null): boolean {
+  return result !== null && !result.ok && (result.reason === 'id_reused' || result.reason === 'expired');
+}
+
+/** Reports whether the applied command is this request, and not one with the same id from an earlier run or another kiosk. */
+function isSameAttempt(given: Command, applied: Command): boolean {
+  return given.kiosk === applied.kiosk && given.at === applied.at && given.issued === applied.issued;
+}

@@ -1,0 +1,70 @@
+import type { Slot } from '../../shared/ballot';
+import type { RequestId } from '../../shared/commands/fields';
+import type { Millis } from '../paxos';
+import type { EngineDeps, ReadEvent } from './effects';
+import { NO_MAJORITY_MS } from './pendingRequests';
+
+interface Read {
+  readonly startedAt: Millis;
+  readonly timeoutMs: Millis;
+  /** The leader's commit index after the read began; null until a majority has confirmed that leader. */
+  index: Slot | null;
+}
+
+/**
+ * Linearizable reads by the read-index method (Ongaro's dissertation, section 6.4). A read is confirmed once this kiosk has applied
+ * the log up to the commit index that the leader had after the read began.
+ */
+export class Reads {
+  private readonly waiting = new Map<RequestId, Read>();
+  /** When this kiosk was last known to be up to date, or else when it started; null before the first tick. */
+  private currentAt: Millis | null = null;
+
+  constructor(private readonly deps: EngineDeps) {}
+
+  start({ id, timeoutMs }: ReadEvent): void {
+    this.waiting.set(id, { startedAt: this.deps.now(), timeoutMs, index: null });
+    this.deps.tell({ type: 'read', id });
+  }
+
+  onReadIndex(id: RequestId, index: Slot): void {
+    const read = this.waiting.get(id);
+    if (read !== undefined) read.index = index;
+  }
+
+  /** Confirms the reads whose index is applied. */
+  onApplied(applied: Slot): void {
+    if (this.waiting.size === 0) return;
+    for (const [id, { index }] of this.waiting) {
+      if (index === null || index > applied) continue;
+      this.currentAt = this.deps.now();
+      this.respond(id, true);
+    }
+  }
+
+  /** Ends the reads that have waited too long. @param online whether this kiosk may sell and reaches a leader */
+  tick(online: boolean): void {
+    const now = this.deps.now();
+    if (online || this.currentAt === null) this.currentAt = now;
+    for (const [id, { startedAt, timeoutMs }] of this.waiting) {
+      if (now - startedAt < (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) continue;
+      this.deps.tell({ type: 'withdraw-read', id });
+      this.respond(id, false);
+    }
+  }
+
+  /** Ends all reads as unconfirmed, because the kiosk has halted. */
+  fail(): void {
+    for (const id of this.waiting.keys()) this.respond(id, false);
+  }
+
+  /** Returns the whole seconds since this kiosk last reached a serving leader. */
+  ageSeconds(now: Millis): number {
+    return Math.max(0, Math.floor((now - (this.currentAt ?? now)) / 1_000));
+  }
+
+  private respond(id: RequestId, confirmed: boolean): void {
+    this.waiting.delete(id);
+    this.deps.emit({ type: 'read-response', id, confirmed });
+  }
+}

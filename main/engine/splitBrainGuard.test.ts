@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import type { FencesByKind } from '../../shared/domain/fences';
+import { localized } from '../../shared/i18n/messages';
+import type { Input } from '../paxos';
+import type { Effect, EngineDeps } from './effects';
+import { Fences } from './fences';
+import { HELD_BACK_MS } from './otherLogs';
+import { ENGINE_RULES } from './rules';
+import { recoveryTime, SplitBrainGuard } from './splitBrainGuard';
+
+const HOUR = 3_600_000;
+/** The wall clock when a test begins. */
+const EPOCH = 1_000 * HOUR;
+
+/** The guard of kiosk 1, which has just started with these fences and reaches nobody. */
+function started(found: FencesByKind, members: readonly number[], memberships: readonly object[] = []) {
+  const clock = { now: 0 };
+  const view = {
+    generation: 1,
+    recovery: '',
+    commitIndex: 5,
+    peers: [],
+    members,
+    disputedBy: [] as number[],
+    canPropose: false,
+    diskMs: 0,
+  };
+  const inputs: Input[] = [];
+  const effects: Effect[] = [];
+  const deps = {
+    config: { self: { kiosk: 1 }, clock: () => EPOCH + clock.now },
+    rules: ENGINE_RULES,
+    replica: { view: () => view, fencedFrom: () => null },
+    tickets: () => ({ memberships, isMember: () => true }),
+    now: () => clock.now,
+    tell: (input: Input) => inputs.push(input),
+    emit: (effect: Effect) => effects.push(effect),
+  } as unknown as EngineDeps;
+  const fences = new Fences(deps, found);
+  const guard = new SplitBrainGuard(deps, fences, []);
+  guard.start();
+  return { guard, fences, view, clock, inputs, effects };
+}
+
+it('the age of a recovery is right even if the wall clock was ahead when it was made', () => {
+  const memberships = [
+    { kind: 'founding', members: [{ kiosk: 1, incarnation: 'zero' }] },
+    { kind: 'recovery', members: [{ kiosk: 1, incarnation: 'one' }], at: EPOCH + HOUR },
+  ];
+  const { guard, clock } = started({}, [1], memberships);
+  expect(guard.logStatus(clock.now).recoveries).toEqual([{ incarnation: 'one', ms: 0 }]);
+  clock.now += HOUR / 2;
+  expect(guard.logStatus(clock.now).recoveries).toEqual([{ incarnation: 'one', ms: HOUR / 2 }]);
+});
+
+it('a recovery is dated after the last sale, even if the wall clock is behind', () => {
+  expect(recoveryTime(null, EPOCH)).toBe(EPOCH);
+  expect(recoveryTime(EPOCH - HOUR, EPOCH)).toBe(EPOCH);
+  expect(recoveryTime(EPOCH + HOUR, EPOCH)).toBeGreaterThan(EPOCH + HOUR);
+});
+
+it('a dispute is reported only when it is durable, and stops offline sales also after the other kiosk has gone', () => {
+  const { guard, fences, view, effects } = started({}, [1, 2, 3]);
+  view.disputedBy = [2];
+  guard.decide();
+  expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
+  for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
+  guard.decide();
+  expect(guard.problem?.code).toBe('states_differ');
+  view.disputedBy = [];
+  guard.decide();
+  expect([guard.problem, guard.maySellOffline]).toEqual([null, false]);
+});
+
+it('a kiosk that was offline during a recovery stops its offline sales as soon as it hears of it', () => {
+  const { guard, fences, clock, inputs } = started({}, [1, 2, 3]);
+  guard.onSelling();
+  clock.now += 1_000;
+  const status = { generation: 2, recovery: 'two', openMs: 0, soldMs: null, recoveries: [{ incarnation: 'two', ms: 0 }] };
+  guard.onStatus({ kiosk: 2, incarnation: 'two' }, status);
+  expect(fences.isFenced).toBe(true);
+  expect(inputs).toEqual([]);
+});
+
+it.each([
+  { reason: localized('older_generation', 2, 2, 1), members: [1], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), members: [1, 4, 5], isFinal: false },
+  { reason: localized('recovery_was_needless', [2, 3], 1), members: [1], isFinal: true },
+  { reason: localized('recovered_twice', 2, 1), members: [1], isFinal: true },
+])('holding back for $reason.code survives a restart; with members $members it is final: $isFinal', ({ reason, members, isFinal }) => {
+  const { guard, clock, inputs } = started({ other_log: { reason } }, members);
+  expect(guard.problem).toEqual(reason);
+  expect(inputs.at(-1)).toEqual({ type: 'suspend', on: true });
+  clock.now += HELD_BACK_MS;
+  guard.tick();
+  expect(inputs.at(-1)).toEqual({ type: 'suspend', on: isFinal });
+});

@@ -1,0 +1,189 @@
+import type { Incarnation } from '../../shared/ballot';
+import type { FenceKind } from '../../shared/domain/fences';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import type { JournalRecord } from '../log/journal';
+import type { LogStatus } from '../log/messages';
+import { commandsIn } from '../log/values';
+import type { Identity, Millis } from '../paxos';
+import type { EngineDeps } from './effects';
+import type { Fences } from './fences';
+import { HELD_BACK_MS, isOtherLog, JUST_OPENED_MS, OtherLogs, type OwnLog } from './otherLogs';
+
+/** If a write takes this long, the kiosk stops selling and says so, until the write has ended. */
+export const DISK_SILENT_MS = 800;
+/** The guard decides at most this often, unless it has news. */
+const DECIDE_MS = 100;
+
+/**
+ * Decides whether this kiosk may sell. It may not while the site sells from another log, while the members' states differ, or while
+ * its disk does not respond. All times are by the monotonic clock, except `soldAt`.
+ */
+export class SplitBrainGuard {
+  /** Why this kiosk sells nothing, apart from the network; null if it may sell. The engine sets this when the kiosk fails. */
+  problem: LocalizedMessage | null = null;
+  /** When the site last sold from this log before this run, in ms since 1970; null if unknown. */
+  soldAt: number | null;
+  private readonly otherLogs = new OtherLogs();
+  /** The replica takes no part in the protocol, because the site sells from another log. */
+  private holdsBack = false;
+  /** A kiosk that was holding back when its last run ended continues until this time, as if it had just heard of the other log. */
+  private holdsBackUntil: Millis = 0;
+  private leaderReachedAt: Millis = 0;
+  private decidedAt: Millis = 0;
+  private isLeaving = false;
+  /** Since when the site sells from this log; null if it has not since the start or the last recovery. */
+  private openSince: Millis | null = null;
+  /** When each recovery was first seen here. It can't be younger than that, whatever the wall clock says. */
+  private readonly seenAt = new Map<Incarnation, Millis>();
+
+  constructor(
+    private readonly deps: EngineDeps,
+    private readonly fences: Fences,
+    journal: readonly JournalRecord[],
+  ) {
+    this.soldAt = findLastSale(journal);
+  }
+
+  /** Whether this kiosk may sell from its reserve, as far as its state and its fences are concerned. */
+  get maySellOffline(): boolean {
+    return this.problem === null && !this.fences.isFenced;
+  }
+
+  /** Makes the first decision. It must run before the replica's first step. */
+  start(): void {
+    const now = this.deps.now();
+    this.leaderReachedAt = now;
+    if (this.fences.reasonFor('other_log') !== null) this.holdsBackUntil = now + HELD_BACK_MS;
+    this.decide();
+  }
+
+  /** Returns what this kiosk tells others about its log in a handshake. */
+  logStatus(now: Millis): LogStatus {
+    const { generation, recovery } = this.deps.replica.view(now);
+    const { openSince, soldAt, recoveries } = this.ownLog(now);
+    return {
+      generation,
+      recovery,
+      openMs: openSince === null ? null : now - openSince,
+      soldMs: soldAt === null ? null : now - soldAt,
+      recoveries: recoveries.map(({ incarnation, at }) => ({ incarnation, ms: now - at })),
+    };
+  }
+
+  /** The site sells from this log. */
+  onSelling(): void {
+    this.openSince ??= this.deps.now();
+  }
+
+  /** The machine has slept, or a new generation begins. Whether the site sells is unknown until a leader is reached. */
+  onInterrupted(): void {
+    this.openSince = null;
+  }
+
+  /** The kiosk is shutting down, so the last decision stands. */
+  onLeave(): void {
+    this.isLeaving = true;
+  }
+
+  /** A linked kiosk may know better when their common log was in use. */
+  onLinked({ generation, openMs, soldMs }: LogStatus): void {
+    const { replica, config, now } = this.deps;
+    if (generation !== replica.view(now()).generation) return;
+    if (openMs !== null && this.problem === null && !this.holdsBack)
+      this.openSince = Math.min(this.openSince ?? Number.POSITIVE_INFINITY, now() - openMs);
+    if (soldMs !== null) this.soldAt = Math.max(this.soldAt ?? 0, config.clock() - soldMs);
+  }
+
+  /** A kiosk that is not linked says which log it has. A removed kiosk is ignored, unless it was a recovery that dropped it. */
+  onStatus(from: Identity, status: LogStatus): void {
+    const now = this.deps.now();
+    const wasDropped = this.ownLog(now).recoveries.some(({ before }) => before.includes(from.kiosk));
+    if ((this.deps.replica.fencedFrom(from) !== null && !wasDropped) || !isOtherLog(status, this.logStatus(now))) return;
+    this.otherLogs.hear(from.kiosk, status, now);
+    this.decide();
+  }
+
+  tick(): void {
+    if (this.deps.now() - this.decidedAt >= DECIDE_MS) this.decide();
+  }
+
+  /** Updates `problem`, raises the fences that are called for, and tells the replica whether to hold back. */
+  decide(): void {
+    if (this.isLeaving) return;
+    const { config, rules, replica, tell, emit } = this.deps;
+    const { kiosk } = config.self;
+    const now = this.deps.now();
+    const before = this.problem;
+    const own = this.ownLog(now);
+    const { disputedBy, canPropose, diskMs, members } = replica.view(now);
+    this.decidedAt = now;
+    if (canPropose) this.leaderReachedAt = now;
+    const other = this.rememberedOtherLog(members.length) ?? this.otherLogs.holdsBack(own, now);
+    const successor = this.fence('newer_generation', canPropose ? null : this.otherLogs.successor(own, now));
+    this.problem =
+      this.fence('other_log', other) ??
+      this.fence('states_differ', rules.isDisputed(disputedBy) ? localized('states_differ', kiosk, disputedBy) : null) ??
+      (diskMs > DISK_SILENT_MS ? localized('disk_silent', config.dataFolder) : null) ??
+      (now - this.leaderReachedAt > HELD_BACK_MS ? successor : null);
+    if (other !== null) this.openSince = null;
+    if (this.holdsBack !== (other !== null)) {
+      this.holdsBack = other !== null;
+      tell({ type: 'suspend', on: this.holdsBack });
+    }
+    if ((before === null) === (this.problem === null)) return;
+    emit({ type: 'log', line: `kiosk ${kiosk} ${this.problem === null ? 'may sell again' : `sells nothing: ${toEnglish(this.problem)}`}` });
+  }
+
+  /** Raises a fence if there is a reason. Returns that reason once the fence is durable, and otherwise null. */
+  private fence(kind: FenceKind, reason: LocalizedMessage | null): LocalizedMessage | null {
+    if (reason === null) return null;
+    this.fences.raise(kind, { reason });
+    return this.fences.reasonFor(kind) === null ? null : reason;
+  }
+
+  /**
+   * Returns why this kiosk holds back even though it does not hear the other log. A kiosk whose own recovery was a mistake, and which
+   * is a majority by itself, would otherwise sell again whenever its network fails. So it holds back until it rejoins.
+   */
+  private rememberedOtherLog(members: number): LocalizedMessage | null {
+    const reason = this.fences.reasonFor('other_log');
+    const isFinal = members === 1 && reason?.code !== 'older_generation';
+    return isFinal || this.deps.now() < this.holdsBackUntil ? reason : null;
+  }
+
+  private ownLog(now: Millis): OwnLog {
+    const { config, tickets } = this.deps;
+    const { memberships } = tickets();
+    // Somebody may set the wall clock, so times are compared by the monotonic one.
+    const toMonotonic = (at: number) => now - Math.max(0, config.clock() - at);
+    const recoveredAt = (incarnation: Incarnation, at: number) => {
+      const seenAt = this.seenAt.get(incarnation) ?? now;
+      this.seenAt.set(incarnation, seenAt);
+      return Math.min(seenAt, toMonotonic(at));
+    };
+    return {
+      kiosk: config.self.kiosk,
+      openSince: this.openSince,
+      soldAt: this.soldAt === null ? null : toMonotonic(this.soldAt),
+      recoveries: memberships.flatMap(({ kind, members, at = 0 }, index) => {
+        if (kind !== 'recovery') return [];
+        const { incarnation } = members[0]!;
+        return [{ incarnation, at: recoveredAt(incarnation, at), before: memberships[index - 1]!.members.map(({ kiosk }) => kiosk) }];
+      }),
+    };
+  }
+}
+
+/** Returns the time to record for a recovery. It is later than the last known sale even if the wall clock is slow. All are ms since 1970. */
+export function recoveryTime(soldAt: number | null, now: number): number {
+  return soldAt === null || soldAt < now ? now : soldAt + JUST_OPENED_MS;
+}
+
+/** Returns the time of the newest command in the journal; null if there is none since the last snapshot. */
+function findLastSale(records: readonly JournalRecord[]): number | null {
+  for (const record of records.toReversed()) {
+    const command = record.t === 'accept' || record.t === 'learn' ? commandsIn(record.value).at(-1) : undefined;
+    if (command !== undefined) return command.at;
+  }
+  return null;
+}

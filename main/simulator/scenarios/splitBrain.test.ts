@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { sellDuringDispute } from './dispute';
+import { ended, opened, SEEDS, settled } from './harness';
+
+describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
+  it('stops offline sales during a dispute, and after a restart without a network', () => {
+    const { site, sale } = sellDuringDispute(seed);
+    expect(site.kiosk(1).engine!.problem?.code).toBe('states_differ');
+    expect(sale.result).toBeNull();
+    for (const kiosk of [1, 2]) site.crash(kiosk);
+    site.start(1);
+    const later = site.buy(1);
+    site.run(3_000);
+    expect(site.kiosk(1).engine!.fences.reason?.code).toBe('states_differ');
+    expect(later).toMatchObject({ result: null, failure: 'no_majority' });
+  });
+
+  it('holds back an old majority that returns after a recovery', () => {
+    const site = opened(seed);
+    ended(site, site.buy(3));
+    settled(site);
+    for (const kiosk of [1, 2]) site.crash(kiosk);
+    site.run(3_000);
+    site.recover(3);
+    ended(site, site.buy(3));
+    for (const kiosk of [1, 2]) site.start(kiosk);
+    const old = site.buy(1);
+    // This is longer than a kiosk remembers one handshake.
+    site.run(20_000);
+    expect(old).toMatchObject({ result: null, failure: 'no_majority' });
+    expect([1, 2, 3].map((kiosk) => site.kiosk(kiosk).engine!.problem?.code)).toEqual(['older_generation', 'older_generation', undefined]);
+    expect(ended(site, site.buy(3))).toMatchObject({ ok: true });
+  });
+});

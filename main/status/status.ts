@@ -1,0 +1,129 @@
+import type { KioskView } from '../../shared/api/service';
+import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import type { Engine } from '../engine';
+import type { Driver } from '../kiosk/driver';
+import type { Links } from '../mesh/links';
+import type { Actions } from '../requests/actions';
+import type { ClerkSession } from '../requests/session';
+import type { SiteFiles } from '../site/siteFiles';
+import { findStalledWrite } from '../storage/files';
+import { currentReserves, lostReserveWarning, reserveAlarms } from './reserveViews';
+import { buildView } from './view';
+import type { ViewFeed } from './viewFeed';
+
+/** A starting kiosk may be without links for this long before it says so. */
+const STARTING_MS = 1_000;
+/** If writing a file other than the journal takes this long, the kiosk warns of it. */
+const WRITE_STALLED_MS = 5_000;
+const MINUTE_MS = 60_000;
+
+export interface StatusDeps {
+  readonly self: KioskSpec;
+  readonly files: SiteFiles;
+  readonly engine: Engine;
+  readonly driver: Driver;
+  readonly links: Links;
+  readonly feed: ViewFeed;
+  readonly log: (line: string) => void;
+}
+
+/** Collects the state of a kiosk's parts into the view for screens, and writes new warnings to the log file. */
+export class Status {
+  /** The warnings that are already in the log file. */
+  private logged: readonly string[] = [];
+  /** How this kiosk could sell after the last step. */
+  private mode: 'online' | 'offline' | 'waiting' = 'waiting';
+  /** Until then the screen says "starting" instead of reporting a lost connection. That ends as soon as a sale is possible. */
+  private startingUntil = Number.POSITIVE_INFINITY;
+
+  constructor(
+    private readonly deps: StatusDeps,
+    private readonly requests: { readonly session: ClerkSession; readonly actions: Actions },
+  ) {}
+
+  /** The kiosk begins to link with the others. */
+  onOpen(): void {
+    this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTING_MS);
+  }
+
+  /** The engine has made a step. The screen shows at once if the kiosk starts or stops selling. */
+  onStep(): void {
+    const { engine, feed } = this.deps;
+    const { selling } = engine;
+    if (selling) this.startingUntil = 0;
+    const mode = selling ? 'online' : engine.escrow.offline ? 'offline' : 'waiting';
+    if (mode === this.mode) feed.changed();
+    else feed.changedUrgently();
+    this.mode = mode;
+  }
+
+  /** Logs new warnings, and updates the ages on the screen. Call it regularly. */
+  tick(): void {
+    const warnings = this.warnings().map(toEnglish);
+    for (const warning of warnings) if (!this.logged.includes(warning)) this.deps.log(`warning: ${warning}`);
+    this.logged = warnings;
+    this.deps.feed.changed();
+  }
+
+  view(): Omit<KioskView, 'version'> {
+    const { self, files, engine, driver, links } = this.deps;
+    return buildView({
+      replica: driver.view(),
+      starting: performance.now() < this.startingUntil,
+      site: files.site,
+      locality: currentLocality(this.deps),
+      self,
+      events: engine.tickets.events(),
+      addresses: links.addresses,
+      printers: links.printers,
+      awayMs: (kiosk) => links.awayMs(kiosk),
+      reportedRemovedFrom: engine.fences.removedFrom,
+      linkError: links.linkError,
+      certificate: files.credentials.view,
+      early: files.credentials.early,
+      problem: engine.problem,
+      session: this.requests.session.view(),
+      warnings: this.warnings(),
+      reserves: currentReserves(driver),
+      reserve: engine.escrow.view(),
+    });
+  }
+
+  private warnings(): readonly LocalizedMessage[] {
+    const { files, engine, driver } = this.deps;
+    const stalledFile = findStalledWrite(WRITE_STALLED_MS);
+    return [
+      ...reserveAlarms(engine.tickets, currentReserves(driver)),
+      lostReserveWarning(engine.escrow.lostReserve),
+      stalledFile === null ? null : localized('write_stalled', stalledFile),
+      this.requests.actions.warning,
+      clockWarning(driver.view().clockOffMs),
+      localityWarning(files.site, engine.tickets.locality),
+    ].filter((warning) => warning !== null);
+  }
+}
+
+/** Returns the site's currency, time zone and place: from the log, or from the site file until this kiosk has the log. */
+export function currentLocality({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): Locality {
+  return engine.tickets.locality ?? pickLocality(files.site);
+}
+
+/** @param offMs how far this machine's clock is ahead of the site's time; 0 if it is right */
+function clockWarning(offMs: number): LocalizedMessage | null {
+  if (offMs === 0) return null;
+  const minutes = Math.round(Math.abs(offMs) / MINUTE_MS);
+  return offMs > 0
+    ? localized('clock_ahead', Math.floor(minutes / 60), minutes % 60)
+    : localized('clock_behind', Math.floor(minutes / 60), minutes % 60);
+}
+
+/** What a site file says about currency, time zone and place, if the log says something else; null if they agree. */
+export function localityWarning(file: Locality, log: Locality | null): LocalizedMessage | null {
+  const values = (locality: Locality) => Object.values(pickLocality(locality));
+  const [own, agreed] = [values(file), values(log ?? file)];
+  const differ = own.map((value, index) => value !== agreed[index]);
+  if (!differ.includes(true)) return null;
+  const listed = (all: readonly string[]) => all.filter((_, index) => differ[index]).join(', ');
+  return localized('site_file_differs', listed(own), listed(agreed));
+}
