@@ -184,7 +184,7 @@ export class Engine {
     return this.replica.tickMs;
   }
 
-  /** The time in which a peer almost always answers a small message; 0 if unknown. */
+  /** Returns the time within which a peer almost always responds to a small message; 0 if unknown. */
   responseMs(kiosk: KioskId): Millis {
     return this.replica.responseMs(kiosk);
   }

@@ -92,7 +92,10 @@ export class Recalls {
     }
   }
 
-  /** Whether the holder of a reserve is this kiosk, or answers it directly or through another one. A reserve that this kiosk has lost has no holder. */
+  /**
+   * Reports whether the holder of a reserve is this kiosk, or is reachable directly or through one other kiosk. A reserve that this
+   * kiosk has lost has no holder.
+   */
   reaches({ id, kiosk, incarnation }: Reserve): boolean {
     const { config, replica, now, tickets } = this.deps;
     if (!tickets().isMember(incarnation)) return false;

@@ -29,7 +29,7 @@ interface TlsOptions {
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
 }
 
-/** Another kiosk answers at this address. */
+/** Another kiosk responds at this address. */
 class IdentityError extends Error {}
 
 /** Dials a kiosk at one address until there is a link with it. */
@@ -142,7 +142,7 @@ export class Dialer {
         const [name, expected] = [commonName(shown), certificateName(kiosk)];
         if (name !== expected) return new IdentityError(`${name} answers there, not ${expected}: correct the address of one of them`);
         certificate = shown;
-        // The right kiosk answers: give a slow network more time.
+        // The right kiosk has responded, so give a slow network more time.
         if (this.call === socket) this.failAfter(CONNECT_TIMEOUT_MS);
         return undefined;
       },

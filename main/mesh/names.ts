@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { withTimeout } from '../../shared/timeout';
 import { NAME_TIMEOUT_MS } from './settings';
 
-/** Resolves host names. If the name service fails, the last answer is used. */
+/** Resolves host names. If the name service fails, the last result is used. */
 export class Names {
   private readonly known = new Map<string, readonly string[]>();
   private readonly missing = new Set<string>();
@@ -22,9 +22,9 @@ export class Names {
     return this.missing.has(host);
   }
 
-  /** A lookup occupies a thread until it is answered: only one at a time per name. */
+  /** A lookup occupies a thread until it ends, so only one runs at a time for each name. */
   private ask(host: string): Promise<readonly string[]> {
-    const answer = lookup(host, { all: true })
+    const result = lookup(host, { all: true })
       .then((found) => {
         const addresses = found.map(({ address }) => address);
         this.known.set(host, addresses);
@@ -36,7 +36,7 @@ export class Names {
         return this.known.get(host) ?? [];
       })
       .finally(() => this.asked.delete(host));
-    this.asked.set(host, answer);
-    return answer;
+    this.asked.set(host, result);
+    return result;
   }
 }

@@ -3,20 +3,20 @@ import { MESSAGE_BYTES_MAX, QUOTE_CHARS_MAX, REFUSALS_MAX, REPEAT_REFUSAL_MS } f
 
 /** Passes on each refusal once a minute, since a refused kiosk tries again every two seconds. */
 export class Refusals {
-  private readonly told = new Map<string, number>();
+  private readonly reportedAt = new Map<string, number>();
 
   constructor(
-    private readonly tell: (message: string) => void,
+    private readonly log: (message: string) => void,
     private readonly now: () => number,
   ) {}
 
   /** Refusals with the same key count as the same one; by default the key is the sentence. */
   add(message: string, key = message): void {
     const now = this.now();
-    for (const [other, at] of this.told) if (now - at >= REPEAT_REFUSAL_MS) this.told.delete(other);
-    if (this.told.has(key) || this.told.size >= REFUSALS_MAX) return;
-    this.told.set(key, now);
-    this.tell(message);
+    for (const [other, at] of this.reportedAt) if (now - at >= REPEAT_REFUSAL_MS) this.reportedAt.delete(other);
+    if (this.reportedAt.has(key) || this.reportedAt.size >= REFUSALS_MAX) return;
+    this.reportedAt.set(key, now);
+    this.log(message);
   }
 }
 

@@ -8,7 +8,7 @@ export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The higher id gives the lower one this long to dial first, so that two calls seldom cross. */
 export const HIGHER_WAITS_MS = 1_000;
-/** If an earlier answer of the name service is known, a new one is awaited only this long. */
+/** If an earlier result of the name service is known, a new one is awaited only this long. */
 export const NAME_TIMEOUT_MS = 1_000;
 /** A port in use is tried again after this. */
 export const LISTEN_RETRY_MS = 1_000;

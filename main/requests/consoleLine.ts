@@ -9,7 +9,7 @@ import { showWhole } from '../client/show';
 
 type Execute = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response>;
 
-/** Runs a console line and answers like the command-line client. The steps of a change come before its answer. */
+/** Runs a console line and responds as the command-line client would. The progress of a change is listed before its result. */
 export async function runLine(execute: Execute, line: string, currency: string): Promise<ConsoleOutput> {
   const parsed = parseLine(line, currency);
   if (parsed === null) return { text: '', ok: true };

@@ -89,7 +89,7 @@ export class OpenSales {
   }
 }
 
-/** Whether a request is being cancelled at this kiosk, and the log has not answered yet. */
+/** Whether a request is being cancelled at this kiosk, and that cancel has no result yet. */
 export function isBeingCancelled({ pending }: KioskView, requestId: string): boolean {
   return pending.some(({ op, target }) => op === 'cancel' && target === requestId);
 }

@@ -36,7 +36,7 @@ export interface ClerkSessionDeps {
 /** The operator may do everything. On a new site without clerks, everybody is the operator. */
 const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: PERMISSIONS, active: true };
 
-/** A request that may be carried out, in the name of its clerk. */
+/** A request that may be executed, in the name of its clerk. */
 interface Allowed {
   readonly request: Request;
   /** The manager whose PIN allowed it. */
@@ -236,7 +236,7 @@ export class ClerkSession {
     return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
-  /** Checks the PIN of a manager who allows what the clerk may not do alone. */
+  /** Checks the PIN of a manager who allows what the clerk may not do without approval. */
   private async approved(request: Request, needed: Permission, approval: Approval | null): Promise<Allowed | Refusal> {
     if (approval === null) return { ...refused(request, 'not_permitted', messageFields('not_permitted', needed)), needs: needed };
     const checked = await this.checkPin(approval.clerk, approval.pin);

@@ -7,7 +7,7 @@ import type { Driver } from '../kiosk/driver';
 import type { Identity } from '../paxos';
 import { numbersOfReserve, type Tickets } from '../tickets';
 
-/** An alarm ends when its remedy is carried out, or after this time. For a ticket sold twice, the event must also be over. */
+/** An alarm ends when its cause is remedied, or after this time. For a ticket sold twice, the event must also be over. */
 const ALARM_MS = 24 * 60 * 60 * 1_000;
 
 /** The reserves that have numbers, by kiosk. @param running this kiosk, and those that are linked with it */
