@@ -168,6 +168,8 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1');
   await keys.to('Committed log');
   await keys.press('Home');
+  // The list scrolls smoothly, and would carry a focused row out of sight.
+  await expect(page.getByRole('button', { name: 'Newest' })).toBeDisabled();
   await keys.use('Console');
   await keys.at('Command');
   await keys.type('status');

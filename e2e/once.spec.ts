@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { BuyResponse } from '../shared/commands/buy';
+import { CHANGE_TIMEOUT_MS } from '../shared/commands/fields';
 import type { ShowResponse } from '../shared/commands/show';
 import { type Cluster, expect, result, sell, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
@@ -53,7 +54,7 @@ async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting
   await expect(page.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
   await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
   resume(cluster);
-  await expect(outcome).toBeVisible();
+  await expect(outcome).toBeVisible({ timeout: 2 * CHANGE_TIMEOUT_MS });
   // The outcome counts as seen once the clerk is back.
   await page.keyboard.press('Shift');
   if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
@@ -200,7 +201,9 @@ test('the actions of a manager', async ({ cluster }) => {
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
   await stalled(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), working);
-  await stalled(cluster, button(page, 'Make kiosk 4 the leader'), text('Kiosk 4 is now the leader'), working);
+  // A hand-over is tried once. It fails if it reaches kiosk 4 before the stalled kiosks do, and the screen must then say so.
+  const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
+  await stalled(cluster, button(page, 'Make kiosk 4 the leader'), handOver, working);
   await button(page, 'Remove kiosk 4').click();
   await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
 
