@@ -6,7 +6,7 @@ import { type MetricsAddress, readMetricsAddress } from '../status/metricsAddres
 import { createProgram, describeUsageError, UsageError } from './command';
 import { dataOption, type PathOptions, parseKioskId, parsePath, siteOption } from './options';
 
-/** The arguments of a kiosk, with or without a window. The app reads them before it opens its window, so this module imports little. */
+/** The arguments of a kiosk, with or without a window. */
 
 export interface KioskArguments {
   readonly kiosk: KioskId;

@@ -2,6 +2,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { readKioskArguments } from '../cli/kioskArguments';
+import { fromCaller } from '../site/folders';
 import { peekWindowSpec } from './windowSpec';
 
 let home: string;
@@ -28,6 +30,25 @@ describe('the kiosk to open a window for', () => {
     expect(peekWindowSpec(['1', '--site', site], false)).toEqual({ folder, title: 'Kiosk 1 · North gate · match', locked: false });
     expect(peekWindowSpec(['1', '--site', site, '--data', '/srv/k1'], false)?.folder).toBe(path.resolve('/srv/k1'));
   });
+
+  it('has the data folder that the kiosk will use, among the switches of Chromium', async () => {
+    await write(site, SITE);
+    const argv = ['--lang=de', `--site=${site}`, '--metrics', '9100', '--demo', '1', '--data', 'a=b', '--rejoin'];
+    const dataPath = fromCaller('a=b');
+    expect(peekWindowSpec(argv, false)?.folder).toBe(dataPath);
+    const metrics = { host: '127.0.0.1', port: 9100 };
+    expect(readKioskArguments(argv)).toEqual({ ok: true, value: { kiosk: 1, sitePath: site, dataPath, metrics, rejoin: true } });
+  });
+
+  it.each([[['1', '2']], [['one']], [['1', '--data']], [['1', '--data=']], [['1', '--data', '--rejoin']]])(
+    'is none for %j, which the kiosk refuses',
+    async (wrong) => {
+      await write(site, SITE);
+      const argv = ['--site', site, ...wrong];
+      expect(peekWindowSpec(argv, true)).toBeNull();
+      expect(readKioskArguments(argv)).toMatchObject({ ok: false, unnamed: null, message: expect.stringContaining('; use: ') });
+    },
+  );
 
   it('is the installed one if the command line allows that', async () => {
     await write(site, SITE);

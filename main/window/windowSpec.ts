@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { isKioskId, NAME_ID } from '../../shared/constants';
-import { readKioskArguments } from '../cli/kioskArguments';
-import { dataFolder, installationFile, installedSiteFile } from '../site/folders';
+import { dataFolder, demoSiteFile, fromCaller, installationFile, installedSiteFile } from '../site/folders';
+
+const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--provision', '--code-file'];
 
 /** What is needed to open a kiosk's window. */
 export interface WindowSpec {
@@ -25,15 +25,38 @@ export function windowTitle(kiosk: KioskId, name: string, site: string): string 
  * @returns null if anything is missing or invalid; the steps that follow then report the error, or ask
  */
 export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
-  const args = readKioskArguments(argv);
-  if (args.ok) return readWindowSpec(args.value.kiosk, args.value.sitePath, args.value.dataPath, false);
+  const args = peekArguments(argv);
+  if (args === null) return null;
+  const dataPath = args.get('--data') ?? null;
+  const id = args.get('id');
+  if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? demoSiteFile(), dataPath, false);
   // These options change the installation, so the saved one does not count.
-  const changes = argv.some((argument) => /^--(provision|metrics)\b/.test(argument));
-  if (args.unnamed === null || !mayBeInstalled || changes) return null;
+  if (!mayBeInstalled || args.has('--provision') || args.has('--metrics')) return null;
   const installed = readJson(installationFile());
   const { site, kiosk, kioskMode } = installed ?? {};
   if (typeof site !== 'string' || !NAME_ID.test(site) || !isKioskId(kiosk)) return null;
-  return readWindowSpec(kiosk, installedSiteFile(site), args.unnamed.dataPath, kioskMode === true);
+  return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
+}
+
+/**
+ * Picks out the kiosk id (key `id`) and the options that have a value, or returns null if in doubt. `readKioskArguments` does the checking
+ * later, because loading commander would delay the window by 10 ms.
+ */
+function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
+  const found = new Map<string, string>();
+  const rest = [...argv];
+  while (rest.length > 0) {
+    const [word = '', inlineValue] = rest.shift()!.split(/=(.*)/s);
+    if (OPTIONS_WITH_VALUE.includes(word)) {
+      const value = inlineValue ?? rest.shift();
+      if (!value || value.startsWith('-')) return null;
+      found.set(word, value);
+    } else if (!word.startsWith('-')) {
+      if (!/^\d+$/.test(word) || found.has('id')) return null;
+      found.set('id', word);
+    }
+  }
+  return found;
 }
 
 function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, locked: boolean): WindowSpec | null {
@@ -41,7 +64,7 @@ function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | nul
   if (typeof site !== 'string' || !NAME_ID.test(site) || !Array.isArray(kiosks)) return null;
   const own: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
   if (!isObject(own) || typeof own.name !== 'string') return null;
-  return { folder: dataPath ?? dataFolder(site, kiosk), title: windowTitle(kiosk, own.name, site), locked };
+  return { folder: dataPath === null ? dataFolder(site, kiosk) : fromCaller(dataPath), title: windowTitle(kiosk, own.name, site), locked };
 }
 
 function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -51,7 +74,7 @@ function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
 function readJson(file: string): Readonly<Record<string, unknown>> | null {
   try {
     // Some editors write a byte order mark at the start.
-    const value: unknown = JSON.parse(readFileSync(path.resolve(file), 'utf8').replace(/^\uFEFF/, ''));
+    const value: unknown = JSON.parse(readFileSync(fromCaller(file), 'utf8').replace(/^\uFEFF/, ''));
     return isObject(value) ? value : null;
   } catch {
     return null;
