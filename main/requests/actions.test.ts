@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DELAYED_MS } from '../../shared/api/actions';
 import type { Reason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
+import { quarantine } from '../storage/quarantine';
 import { Actions, RETRY_MS, type Resubmit } from './actions';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
@@ -104,6 +105,17 @@ it('warns if it cannot read what an earlier process has saved', () => {
   expect(start().actions.warning).toBeNull();
   writeFileSync(file, '[{');
   expect(start().actions.warning).toMatchObject({ code: 'actions_lost' });
+});
+
+it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {
+  await start().inFlight(PAY_OUT);
+  await quarantine(path.dirname(file));
+  const { actions } = start();
+  expect(actions.warning).toMatchObject({ code: 'actions_lost' });
+  expect(actions.openCommand('a')).toBeNull();
+  writeFileSync(file, '[]');
+  await quarantine(path.dirname(file));
+  expect(start().actions.warning).toBeNull();
 });
 
 it('sends nothing that it cannot save', async () => {

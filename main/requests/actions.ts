@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import type { ActionsView } from '../../shared/api/actions';
 import { DELAYED_MS } from '../../shared/api/actions';
 import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
@@ -8,6 +9,7 @@ import type { RequestId } from '../../shared/commands/fields';
 import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { commandView } from '../history/logEntryView';
 import { writeDurably } from '../storage/files';
+import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
 import { refusing } from './handlers/submitter';
 
@@ -199,7 +201,7 @@ export class Actions extends EventEmitter<{ change: [] }> {
     try {
       return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !hasQuarantinedActions(this.file)) return [];
       this.warning = localized('actions_lost');
       this.log(`${this.file} can't be read: ${(error as Error).message}`);
       return [];
@@ -223,6 +225,20 @@ export class Actions extends EventEmitter<{ change: [] }> {
       );
     this.writing = this.nextWrite;
     return this.nextWrite;
+  }
+}
+
+/**
+ * Reports whether the outbox had actions when the data folder was last put into quarantine. They are not sent again, because that folder
+ * may have been an old copy, but the clerk has to know that they may have taken effect.
+ */
+function hasQuarantinedActions(file: string): boolean {
+  const base = path.join(path.dirname(file), QUARANTINE_FOLDER);
+  try {
+    const newest = Math.max(...readdirSync(base).map(Number).filter(Number.isInteger));
+    return readFileSync(path.join(base, String(newest), path.basename(file)), 'utf8') !== '[]';
+  } catch {
+    return false;
   }
 }
 

@@ -297,7 +297,7 @@ export const errors: Catalogue['errors'] = {
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
   outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
   actions_lost: () =>
-    'die Liste offener Vorgänge war beschädigt; die letzten Vorgänge vor dem Neustart im Protokoll prüfen, nichts ungeprüft wiederholen',
+    'die Liste offener Vorgänge ging verloren; die letzten Vorgänge vor dem Neustart im Protokoll prüfen, nichts ungeprüft wiederholen',
   still_checking: () => 'das wurde nicht gesendet, weil ein früherer Versuch noch geprüft wurde; sein Ergebnis steht unter Meldungen',
   action_unsaved: (code) =>
     `nichts wurde ausgeführt, weil dieser Kiosk nicht auf seine Festplatte schreiben kann (${code}); den Betreiber rufen`,
