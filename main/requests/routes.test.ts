@@ -1,12 +1,12 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
 import { activeClerk } from '../../shared/api/access';
-import type { RouteTable, WindowMode } from '../../shared/api/ipc';
+import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
 import { DEFAULT_SETTINGS, EMPTY_TILL, PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
 import { electron, reset, world } from '../window/testing/electron';
 import { createRouter } from './router';
-import { type RouteDeps, runningRoutes, startRoutes } from './routes';
+import { type KioskRoutes, type RouteDeps, runningRoutes, startRoutes } from './routes';
 import type { SettingsFile } from './settings';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 
@@ -115,6 +115,12 @@ it('a setting cannot hide behind one that anyone may change', async () => {
   expect(await routerFor(ROLES.locked!)('setSetting', { theme: 'dark', lockMinutes: 0 })).toMatchObject({
     error: { code: 'misunderstood' },
   });
+});
+
+it('a change without a request id does not compile', () => {
+  type Sent = RouteArgument<KioskRoutes['execute']>;
+  expectTypeOf<{ op: 'void'; sale: string; id: string }>().toExtend<Sent>();
+  expectTypeOf<{ op: 'void'; sale: string }>().not.toExtend<Sent>();
 });
 
 it('only the rows of the table are routes', async () => {
