@@ -42,8 +42,16 @@ function watchedPage(failure?: readonly [string, ...unknown[]]) {
     isFocused: () => page.state !== 'covered',
   };
   keepPageLoaded({ ...state, webContents, isDestroyed, loadURL } as never, 'app://kiosk/', () => undefined);
-  return page;
+  return Object.assign(page, { webContents });
 }
+
+it('ends the process if Chromium fails six times in a row to start the page', () => {
+  const { webContents } = watchedPage();
+  const gone = (reason: string) => webContents.emit('render-process-gone', {}, { reason });
+  const fiveFailures = Array<string>(5).fill('launch-failed');
+  for (const reason of [...fiveFailures, 'oom', ...fiveFailures]) gone(reason);
+  expect(() => gone('launch-failed')).toThrow("can't start a process");
+});
 
 it.each([
   [6_000, false],

@@ -7,6 +7,8 @@ const MISSED_PINGS_MAX = 6;
 const MISSED_PINGS_MAX_LOADING = 20;
 /** The least time between two reloads, so that a page that keeps crashing leaves the processor to the kiosk. */
 const RELOAD_INTERVAL_MS = 5_000;
+/** If Chromium fails this often in a row to start a process for the page, its zygote has probably died. It never starts a new one. */
+const FAILED_LAUNCHES_MAX = 6;
 /** Chromium's error number for a load that was cancelled or replaced by another. */
 const ABORTED = -3;
 /** Chromium ends the whole program if its GPU process dies several times in a row. It forgives one death in this time. */
@@ -17,10 +19,14 @@ const PING = `window.pingsSinceFrame ??= 0;
 if (window.pingsSinceFrame === 0) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
 document.body === null ? 0 : window.pingsSinceFrame++`;
 
-/** Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. */
+/**
+ * Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. If
+ * Chromium can't start pages any more, it throws an uncaught error, which ends the process, because only a restart helps.
+ */
 export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: string) => void): void {
   const contents = window.webContents;
   let missedPings = 0;
+  let failedLaunches = 0;
   let reloadedAt = Number.NEGATIVE_INFINITY;
   let pendingReload: NodeJS.Timeout | undefined;
   const onFrameReport = watchFrames(window, log);
@@ -39,7 +45,12 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
       load();
     }, delayMs);
   };
-  contents.on('render-process-gone', (_event, { reason }) => reload(`crashed (${reason})`));
+  contents.on('render-process-gone', (_event, { reason }) => {
+    // A page that was started and has crashed shows that Chromium can still start pages.
+    failedLaunches = reason === 'launch-failed' ? failedLaunches + 1 : 0;
+    if (failedLaunches >= FAILED_LAUNCHES_MAX) throw new Error("Chromium can't start a process for the page");
+    reload(`crashed (${reason})`);
+  });
   contents.on('did-fail-load', (_event, code, description, _url, isMainFrame) => {
     if (isMainFrame && code !== ABORTED) reload(`failed to load (${description})`);
   });
