@@ -22,3 +22,20 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
     void ping().then(onResponse);
   }, PING_MS);
 }
+
+/**
+ * Returns the function with which the kiosk's thread responds to those pings. From the first ping on, it kills the process if they stop.
+ * The main thread hangs then: the window is frozen, and signals have no effect. Nothing is logged, because that thread writes the log.
+ */
+export function watchMainThread(): () => void {
+  /** Null before the first ping. */
+  let missedPings: number | null = null;
+  setInterval(() => {
+    if (missedPings === null) return;
+    missedPings += 1;
+    if (missedPings > MISSED_PINGS_MAX) process.kill(process.pid, 'SIGKILL');
+  }, PING_MS);
+  return () => {
+    missedPings = 0;
+  };
+}

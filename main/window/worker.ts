@@ -18,6 +18,8 @@ import { VIEW_MS } from '../status/viewFeed';
 import { Publisher } from './ipc/publisher';
 import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './ipc/threads';
 import { pageDeps, setupPrinting, systemPrinting } from './print/printing';
+import { isSupervised } from './setup/supervisor';
+import { watchMainThread } from './threadWatchdog';
 
 /** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
 
@@ -41,7 +43,8 @@ const main = connectThreads<MainThread, KioskThread>(parentPort!, {
     return router(route, argument);
   },
   isSelling: () => running?.service.view().connection === 'selling',
-  ping: () => undefined,
+  // Without a supervisor that restarts it, a kiosk with a frozen window is better off running: it still votes.
+  ping: isSupervised() ? watchMainThread() : () => undefined,
   slept: () => running?.slept(),
   stop: () => void running?.stop(),
 });

@@ -29,7 +29,7 @@ export interface KioskThread {
   /** Responds to a call of the page. */
   call(route: unknown, argument: unknown): Promise<IpcReply>;
   isSelling(): boolean;
-  /** Does nothing. Its response shows that the thread is running. */
+  /** The call shows that the main thread is running, and the response that this one is. */
   ping(): void;
   slept(): void;
   stop(): void;
