@@ -1,6 +1,6 @@
 /** The adapter between Paxos and the shop: what the replica has to know about commands, and the shop's words for what it reports. */
 import type { Role } from '../../shared/api/responses';
-import type { FoundingWait } from '../../shared/api/service';
+import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import { canonicalJson } from '../../shared/hash';
@@ -29,14 +29,14 @@ export function bootstrapWith(specs: readonly EventSpec[], locality: Locality): 
 export interface EngineView extends Omit<ReplicaView<Shop>, 'role' | 'bootstrap'> {
   readonly role: Exclude<Role, 'faulty'>;
   /** What the kiosk waits for before it knows slot 1; null afterwards. */
-  readonly bootstrap: FoundingWait | null;
+  readonly bootstrap: BootstrapWait | null;
 }
 
 export function describeReplica({ role, bootstrap, ...view }: ReplicaView<Shop>): EngineView {
   return { ...view, role: role === 'bootstrapping' ? 'founding' : role, bootstrap: bootstrap && describeBootstrap(bootstrap) };
 }
 
-function describeBootstrap(status: BootstrapStatus<Shop>): FoundingWait {
+function describeBootstrap(status: BootstrapStatus<Shop>): BootstrapWait {
   switch (status.kind) {
     case 'joining':
       return { kind: 'connecting' };

@@ -35,8 +35,8 @@ async function turns(): Promise<void> {
   for (let n = 0; n < 10; n += 1) await turn();
 }
 
-/** A founded site of one kiosk with an immediate disk. The clock does not tick, because a tick would end the wait for more commands. */
-async function founded() {
+/** A bootstrapped site of one kiosk with an immediate disk. The clock does not tick, because a tick would end the wait for more commands. */
+async function bootstrapped() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const applied: AppliedEntry[] = [];
   const stops: Stop[] = [];
@@ -94,7 +94,7 @@ async function founded() {
 
 describe('commands', () => {
   it('enter the log at once if alone; several at a time wait a turn for more', async () => {
-    const { driver, slots } = await founded();
+    const { driver, slots } = await bootstrapped();
     void driver.request(buy('a'), TIMEOUT_MS);
     await turns();
     expect(slots()).toEqual([['a']]);
@@ -107,7 +107,7 @@ describe('commands', () => {
   });
 
   it('are not proposed if they are withdrawn while they wait', async () => {
-    const { driver, slots } = await founded();
+    const { driver, slots } = await bootstrapped();
     void driver.request(buy('a'), TIMEOUT_MS);
     void driver.request(buy('b'), TIMEOUT_MS);
     await turn();
@@ -120,7 +120,7 @@ describe('commands', () => {
 });
 
 it('clients get a response when the kiosk fails, and afterwards', async () => {
-  const { driver, slots } = await founded();
+  const { driver, slots } = await bootstrapped();
   const waiting = driver.request(buy('a'), TIMEOUT_MS);
   driver.fail(new Error('disk full'));
   expect(await Promise.all([waiting, driver.request(buy('b'), TIMEOUT_MS), driver.confirm()])).toEqual([
@@ -132,7 +132,7 @@ it('clients get a response when the kiosk fails, and afterwards', async () => {
 });
 
 it('a fence that cannot be written fails the kiosk', async () => {
-  const { driver, faults } = await founded();
+  const { driver, faults } = await bootstrapped();
   driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom: 30 } });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
@@ -140,7 +140,7 @@ it('a fence that cannot be written fails the kiosk', async () => {
 });
 
 it('a kiosk stops once a peer says that its log has commands of a newer version', async () => {
-  const { driver, stops } = await founded();
+  const { driver, stops } = await bootstrapped();
   const [status] = SAMPLES.flatMap((message) => (message.t === 'ping' ? [message.status] : []));
   const hear = (version: number) =>
     driver.input({ type: 'message', from: { ...MEMBER, kiosk: 2 }, message: { t: 'ping', round: 1, status: { ...status!, version } } });

@@ -38,7 +38,7 @@ const recoverySchema = z.strictObject({
   generation: z.int().min(2),
   members: z.array(memberSchema).length(1),
   heldBack: heldBackSchema.optional(),
-  /** ms since 1970. */
+  /** The time of the recovery, in milliseconds since 1970. */
   at: z.int().min(0),
 });
 export type Recovery = z.infer<typeof recoverySchema>;

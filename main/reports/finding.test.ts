@@ -5,7 +5,7 @@ import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
-import { batch, event, founding } from '../tickets/fixtures';
+import { batch, bootstrap, event } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
@@ -62,7 +62,7 @@ function play(deeds: readonly Deed[], tickets = opened()): Tickets {
 
 function opened(capacity = 1_000): Tickets {
   const tickets = new Tickets();
-  tickets.apply(1, founding(event('match', capacity), event('gala', capacity)));
+  tickets.apply(1, bootstrap(event('match', capacity), event('gala', capacity)));
   return tickets;
 }
 

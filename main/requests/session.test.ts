@@ -7,7 +7,7 @@ import { COMMANDS } from '../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
-import { batch, event, founding } from '../tickets/fixtures';
+import { batch, bootstrap, event } from '../tickets/fixtures';
 import { refusing, resultResponse } from './handlers/submitter';
 import { hashPin, isPin, PinGate } from './pins';
 import { ClerkSession } from './session';
@@ -23,7 +23,7 @@ const OPEN: Readonly<Record<string, object>> = {
 async function make(demo = false) {
   const tickets = new Tickets();
   const gift = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
-  tickets.apply(1, founding(event('match', 100), gift));
+  tickets.apply(1, bootstrap(event('match', 100), gift));
   const world = {
     now: 0,
     changes: 0,

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../shared/commands';
 import { Tickets } from '../tickets';
-import { batch, buy, event, founding } from '../tickets/fixtures';
+import { batch, bootstrap, buy, event } from '../tickets/fixtures';
 import { LISTED_MAX, UnprintedSales } from './unprintedSales';
 
 function openSite() {
   const engine = { tickets: new Tickets() };
-  engine.tickets.apply(1, founding(event('match', 100_000), event('gala', 10)));
+  engine.tickets.apply(1, bootstrap(event('match', 100_000), event('gala', 10)));
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */
   const apply = (fields: object) => {

@@ -76,7 +76,7 @@ export class Checker {
     return this.length >= (this.configurations.at(-1)?.from ?? 1);
   }
 
-  /** Whether these kiosks are a majority in every configuration that may still decide a slot. The founding needs all founders. */
+  /** Whether these kiosks are a majority in every configuration that may still decide a slot. The bootstrap needs all initial members. */
   canDecide(kiosks: readonly SimulatedKiosk[]): boolean {
     const voters = new Set(kiosks.map(voterKey));
     const open = this.configurations.filter((_, index) => (this.configurations[index + 1]?.from ?? Number.POSITIVE_INFINITY) > this.length);
@@ -346,11 +346,11 @@ export class Checker {
     if (compareBallots(ballot, before) > 0) this.promisedAloud.set(voter, ballot);
   }
 
-  /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all founders. */
+  /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all initial members. */
   private checkQuorum(kiosk: SimulatedKiosk, { slot, value: entry }: Entry<Shop>, value: string): void {
     if (entry.kind === 'founding') {
       for (const member of entry.members) {
-        // The last founder's own signature and slot 1 may be in the same write.
+        // The last initial member's own signature and slot 1 may be in the same write.
         const signature = this.signed.has(`${member.kiosk}:${member.incarnation} ${value}`) || member.kiosk === kiosk.id;
         demand(signature, 'founding', `slot 1 is chosen without the signature of kiosk ${member.kiosk}`);
       }

@@ -4,7 +4,7 @@ import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
-import { Bench, ballot, countsStrangers, FIRST_LOG, FOUNDED, sale, snapshotPage } from './scenarios/bench';
+import { Bench, BOOTSTRAPPED, ballot, countsStrangers, FIRST_LOG, sale, snapshotPage } from './scenarios/bench';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
@@ -71,7 +71,7 @@ const REDS: readonly Red[] = [
     rules: { promiseCounts: (promise) => promise.complete },
     caughtBy: DISAGREE,
   },
-  { name: 'applies a stale value below the chosen mark (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREE },
+  { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREE },
   {
     name: 'proposes beyond the window (S4)',
     rules: { withinWindow: () => true },
@@ -93,8 +93,8 @@ const REDS: readonly Red[] = [
     caughtBy: /quorum:|founding:|durable first|one value/,
   },
   {
-    name: 'opens the site with a majority of the founders',
-    rules: { isBootstrapped: (signatures, founders) => 2 * signatures > founders },
+    name: 'opens the site with a majority of the initial members',
+    rules: { isBootstrapped: (signatures, initialMembers) => 2 * signatures > initialMembers },
     caughtBy: /founding:|would change|one value/,
   },
   {
@@ -366,10 +366,10 @@ describe('red variants', () => {
   );
 
   it('counts accepts across ballots (S7): caught by the scenario', () => {
-    const green = new Bench(1, [FOUNDED]);
+    const green = new Bench(1, [BOOTSTRAPPED]);
     countsStrangers(green);
     expect(green.applied).toHaveLength(1);
-    const red = new Bench(1, [FOUNDED], { acceptanceCounts: () => true });
+    const red = new Bench(1, [BOOTSTRAPPED], { acceptanceCounts: () => true });
     countsStrangers(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);
   });
@@ -390,7 +390,7 @@ describe('red variants', () => {
 
   it('re-proposes the value of the lowest ballot (S2): caught by the scenario', () => {
     const proposedBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }], rules);
+      const bench = new Bench(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }], rules);
       const mine = bench.campaign(ballot(5, 3));
       bench.from(3, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [{ slot: 2, ballot: ballot(5, 3), value: sale('newer') }] });
       return bench.of('accept')[0]?.entries[0]?.value;
@@ -401,7 +401,7 @@ describe('red variants', () => {
 
   it('confirms a read by old answers (S29): caught by the scenario', () => {
     const confirmedBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [FOUNDED], rules);
+      const bench = new Bench(1, [BOOTSTRAPPED], rules);
       const mine = bench.campaign();
       bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
       bench.now += 100;
@@ -417,7 +417,7 @@ describe('red variants', () => {
 
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
     const chosenBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [FOUNDED], rules);
+      const bench = new Bench(1, [BOOTSTRAPPED], rules);
       const mine = bench.campaign();
       bench.from(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
       for (const part of [0, 1]) bench.from(3, snapshotPage('one', part));

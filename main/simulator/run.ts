@@ -58,10 +58,10 @@ export function randomRun(options: RunOptions): RunResult {
   const random = new Random(options.seed ^ 0x5eed);
   const faults: Faults = { ...swarm(random), ...options.faults };
   const ids = Array.from({ length: options.kiosks }, (_, index) => index + 1);
-  const founders = options.kiosks <= 3 ? options.kiosks : random.pick([3, options.kiosks]);
+  const initialMembers = options.kiosks <= 3 ? options.kiosks : random.pick([3, options.kiosks]);
   const site = new Site({
     seed: options.seed,
-    founders,
+    initialMembers,
     kiosks: options.kiosks,
     capacity: random.pick([20, 200, 2_000]),
     faults,
@@ -177,7 +177,7 @@ function lostMember(site: Site) {
 
 function mayLoseData(site: Site, ids: readonly number[]): boolean {
   const { members, inForce } = site.checker;
-  // Until every kiosk has applied the founding, a lost folder means starting over.
+  // Until every kiosk has applied the bootstrap, a lost folder means starting over.
   return lostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
 }
 

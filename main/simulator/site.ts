@@ -51,7 +51,7 @@ const SCHEMA_SAMPLE = 16;
 
 export interface SiteOptions {
   readonly seed: number;
-  readonly founders: number;
+  readonly initialMembers: number;
   readonly kiosks?: number;
   readonly capacity?: number;
   /** Tickets that the site file tells each kiosk to keep in reserve. Then all kiosks understand reserves. */
@@ -70,7 +70,7 @@ export interface SiteOptions {
   readonly rules?: Partial<EngineRules>;
   readonly variant?: Variant;
   readonly trace?: (line: string) => void;
-  /** A founder whose site file has another capacity. */
+  /** An initial member whose site file has another capacity. */
   readonly odd?: { readonly kiosk: KioskId; readonly capacity: number };
 }
 
@@ -145,7 +145,7 @@ export class Site {
     this.random = new Random(options.seed);
     this.faults = options.faults ?? CALM;
     this.trace = options.trace ?? (() => {});
-    const count = options.kiosks ?? options.founders;
+    const count = options.kiosks ?? options.initialMembers;
     for (let id = 1; id <= count; id += 1) this.kiosks.set(id, this.make(id));
     for (let id = 1; id <= count; id += 1) this.start(id);
   }
@@ -488,7 +488,7 @@ export class Site {
       batchesInFlight: options.batchesInFlight ?? ALPHA,
       snapshotSlots: options.snapshotEvery ?? SNAPSHOT_EVERY,
       snapshotCommands: Number.POSITIVE_INFINITY,
-      initialMembers: Array.from({ length: options.founders }, (_, index) => index + 1),
+      initialMembers: Array.from({ length: options.initialMembers }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
     const member = { ...makeMember(id), priority: options.priorities?.get(id) ?? 0 };

@@ -105,7 +105,7 @@ export function classifyConnection(
 ): Connection {
   if (problem !== null) return 'cut_off';
   if (replica.canPropose && replica.role !== 'removed' && !early) return 'selling';
-  // Say at once what is certain: founders that disagree, or a removed kiosk.
+  // Say at once what is certain: initial members that disagree, or a removed kiosk.
   const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (starting && !sure) return 'starting';
   const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;

@@ -478,7 +478,7 @@ describe('a data folder', () => {
     await other.close();
   });
 
-  it('that a founder gives up before the site is open leaves it a founder', async () => {
+  it('that an initial member gives up before the site is open leaves it an initial member', async () => {
     const store = await Store.open(options);
     await store.append([{ t: 'promise', ballot: ballot(1) }]);
     await store.close();

@@ -273,14 +273,14 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
   const notes: string[] = [];
-  let mayFound = false;
+  let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
-    // A founder must remain one, or the site never opens.
-    mayFound = !(await knowsLog(options));
+    // An initial member must remain one, or the site never opens.
+    mayBootstrap = !(await knowsLog(options));
     await retire(folder, 'the operator asked for it');
   }
   const retired = await retirement(folder);
-  if (retired !== null) return rejoin(options, lock, retired, mayFound);
+  if (retired !== null) return rejoin(options, lock, retired, mayBootstrap);
   try {
     return await restore(options, lock, notes);
   } catch (error) {
@@ -442,13 +442,13 @@ async function begin(
 }
 
 /** Sets the data aside and begins a new incarnation. If the site is open, it does not vote until it is readmitted. */
-async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayFound = false): Promise<Store> {
+async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
   const aside = await quarantine(options.folder);
   const store = await begin(options, lock, {
     notes: [
-      `${reason}. The data were put aside in ${aside}; this kiosk joins the site again${mayFound ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
+      `${reason}. The data were put aside in ${aside}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
     ],
-    rejoins: !mayFound,
+    rejoins: !mayBootstrap,
   });
   await rm(path.join(options.folder, RETIRED), { force: true });
   await syncFolder(options.folder);

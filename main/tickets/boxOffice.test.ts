@@ -9,7 +9,7 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/gate';
 import type { Payment } from '../../shared/domain/payment';
-import { batch, buy, event, founding } from './fixtures';
+import { batch, bootstrap, buy, event } from './fixtures';
 import { Tickets } from './index';
 
 const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
@@ -22,7 +22,7 @@ function base(clerk = 'ann', kiosk = 1, at = 0) {
 
 function opened(): Tickets {
   const tickets = new Tickets();
-  tickets.apply(1, founding(event('match', 10), event('gala', 3)));
+  tickets.apply(1, bootstrap(event('match', 10), event('gala', 3)));
   return tickets;
 }
 
@@ -147,7 +147,7 @@ describe('cash in francs', () => {
   function inFrancs(): Tickets {
     const tickets = new Tickets();
     const match = { ...event('match', 10), categories: [{ id: 'adult', name: 'Adult', price: 1_253 }] };
-    tickets.apply(1, { ...founding(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', place: '' } });
+    tickets.apply(1, { ...bootstrap(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', place: '' } });
     one(tickets, shift({ kind: 'open', float: 10_000 }));
     return tickets;
   }

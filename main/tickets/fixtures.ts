@@ -18,7 +18,7 @@ export function event(id: string, capacity: number): EventSpec {
   };
 }
 
-export function founding(...events: EventSpec[]): Bootstrap {
+export function bootstrap(...events: EventSpec[]): Bootstrap {
   const member = { kiosk: 1, incarnation: 'incarnation1', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
   return { kind: 'founding', uid: 'uid00000', locality: LOCALITY, members: [member], events };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { batch, buy, event, founding } from './fixtures';
+import { batch, bootstrap, buy, event } from './fixtures';
 import { Tickets } from './tickets';
 
 const SELF = { kiosk: 1, incarnation: 'incarnation2', name: 'One', host: '127.0.0.1', port: 7401, priority: 0 };
@@ -12,7 +12,7 @@ function recovery(heldBack?: { event: string; upTo: number }[]) {
 /** Ten tickets sold in two sales of five. The first sale was voided. */
 function sold(): Tickets {
   const tickets = new Tickets();
-  tickets.apply(1, founding(event('a', 20), event('b', 20)));
+  tickets.apply(1, bootstrap(event('a', 20), event('b', 20)));
   tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
   tickets.apply(3, batch({ op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'operator', issued: 0, at: 0, target: 'one' }));
   return tickets;

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import type { HoldAction } from '../../shared/commands/hold';
-import { buy, event, founding } from './fixtures';
+import { bootstrap, buy, event } from './fixtures';
 import { Tickets } from './tickets';
 
 const on = (time: string) => Date.parse(`2026-12-18T${time}:00-08:00`);
@@ -12,7 +12,7 @@ let tickets: Tickets;
 let hold: string;
 beforeEach(() => {
   tickets = new Tickets();
-  tickets.apply(1, founding(MATCH, event('other', 10)));
+  tickets.apply(1, bootstrap(MATCH, event('other', 10)));
   const made = ask(on('17:00'), { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL });
   expect(made).toMatchObject({ ok: true, op: 'hold', hold: '2.1', n: 4, remaining: 6 });
   hold = '2.1';

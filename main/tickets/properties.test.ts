@@ -10,7 +10,7 @@ import type { Gate } from '../../shared/domain/gate';
 import type { EventSpec } from '../../shared/domain/site';
 import { type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
-import { batch, event, founding } from './fixtures';
+import { batch, bootstrap, event } from './fixtures';
 import { Tickets } from './index';
 
 const POOLS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
@@ -233,7 +233,7 @@ interface Played {
 
 function play(values: readonly Value[]): Played {
   const tickets = new Tickets();
-  tickets.apply(1, founding(...POOLS));
+  tickets.apply(1, bootstrap(...POOLS));
   const results: Played['results'][number][] = [];
   const hashes: string[] = [];
   for (const entry of values) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buy, founding } from './fixtures';
+import { bootstrap, buy } from './fixtures';
 import { EXPIRY_SLOTS } from './requests';
 import { Office, RESERVE } from './testing/office';
 
@@ -171,7 +171,7 @@ describe('a lost reserve', () => {
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
     const office = new Office();
     expect(office.tickets.programme.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
-    office.apply({ kind: 'recovery', generation: 2, members: founding().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
+    office.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
     expect(office.match).toMatchObject({ lent: 10, heldBack: 15 });
     office.sellOffline('a', '3 match');
     expect(office.settle()).toMatchObject({ freed: [] });

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
 import type { EventAction } from '../../shared/commands/event';
-import { buy, event, founding } from './fixtures';
+import { bootstrap, buy, event } from './fixtures';
 import { Tickets } from './tickets';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
@@ -13,7 +13,7 @@ const OVER = on('18T22:00:00');
 let tickets: Tickets;
 beforeEach(() => {
   tickets = new Tickets();
-  tickets.apply(1, founding(NEXT, MATCH, event('parking', 100)));
+  tickets.apply(1, bootstrap(NEXT, MATCH, event('parking', 100)));
 });
 
 /** Applies commands in an entry of this time. The kiosks' own clocks say 1970. */

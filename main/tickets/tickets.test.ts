@@ -6,13 +6,13 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
-import { batch, buy, change, event, founding } from './fixtures';
+import { batch, bootstrap, buy, change, event } from './fixtures';
 import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 
-/** A state with the founding in slot 1. */
+/** A state with the bootstrap in slot 1. */
 function opened(...pools: [string, number][]): Tickets {
   const tickets = new Tickets();
-  tickets.apply(1, founding(...pools.map(([id, capacity]) => event(id, capacity))));
+  tickets.apply(1, bootstrap(...pools.map(([id, capacity]) => event(id, capacity))));
   return tickets;
 }
 
@@ -31,7 +31,7 @@ function fill(tickets: Tickets, slot: number): void {
 }
 
 describe('the log', () => {
-  it('is applied slot by slot, starting with the founding', () => {
+  it('is applied slot by slot, starting with the bootstrap', () => {
     const tickets = new Tickets();
     expect(tickets.applied).toBe(0);
     expect(tickets.events()).toEqual([]);
@@ -40,10 +40,10 @@ describe('the log', () => {
     const open = opened(['match', 100]);
     expect(open.applied).toBe(1);
     expect(() => open.apply(1, NO_OP)).toThrow(/slot 1 is applied after slot 1/);
-    expect(() => open.apply(2, founding(event('other', 5)))).toThrow(/founding in slot 2/);
+    expect(() => open.apply(2, bootstrap(event('other', 5)))).toThrow(/founding in slot 2/);
   });
 
-  it('has the events of the founding in the same order', () => {
+  it('has the events of the bootstrap in the same order', () => {
     const tickets = opened(['zebra', 10], ['alpha', 20]);
     expect(tickets.events()).toEqual([
       { ...event('zebra', 10), sold: 0, remaining: 10, open: true },
@@ -146,7 +146,7 @@ describe('buy', () => {
 
   it('gives the printer the sale, once it is committed', () => {
     const tickets = new Tickets();
-    tickets.apply(1, founding({ ...event('match', 9), starts: '2026-11-28T19:00:00-08:00' }));
+    tickets.apply(1, bootstrap({ ...event('match', 9), starts: '2026-11-28T19:00:00-08:00' }));
     run(tickets, buy('x', '9 opera'), buy('a', '2 match/child + 1 match', { kiosk: 2, clerk: 'ann', at: 77 }));
     const cancel = { op: 'cancel', requestId: 'c', kiosk: 1, clerk: 'ann', issued: 0, at: 1, target: 'unsold' };
     run(tickets, buy('b', '1 match'), commandSchema.parse(cancel), buy('d', '1 match'));
@@ -355,7 +355,7 @@ describe('exactly once', () => {
 describe('change', () => {
   it('takes effect once, and a repeat with another address gets the same answer', () => {
     const tickets = opened(['match', 3]);
-    const { members } = founding();
+    const { members } = bootstrap();
     const add = change('c', 'add', 4);
     const configuration: Value = { kind: 'configuration', command: add, members };
     expect(tickets.answer(add)).toBeNull();
@@ -368,7 +368,7 @@ describe('change', () => {
 
   it('is refused while another change is not yet in force', () => {
     const tickets = opened(['match', 3]);
-    const { members } = founding();
+    const { members } = bootstrap();
     const configuration = (id: string): Value => ({ kind: 'configuration', command: change(id, 'add', 4), members });
     tickets.apply(2, configuration('c'));
     expect(tickets.apply(3, configuration('d'))).toMatchObject([{ ok: false, op: 'change', reason: 'change_pending' }]);
@@ -383,7 +383,7 @@ describe('change', () => {
     fill(tickets, EXPIRY_SLOTS + 5);
     const slot = tickets.applied + 1;
     const command = change('c', 'add', 4);
-    expect(tickets.apply(slot, { kind: 'configuration', command, members: founding().members })).toEqual([
+    expect(tickets.apply(slot, { kind: 'configuration', command, members: bootstrap().members })).toEqual([
       { ok: true, op: 'change', slot },
     ]);
     expect(tickets.answer(command)).toEqual({ ok: true, op: 'change', slot });
@@ -434,7 +434,7 @@ describe('resolve', () => {
   it('skips past events, unless all are past', () => {
     const tickets = new Tickets();
     const [first, second] = ['2026-11-28T19:00:00-08:00', '2026-12-02T19:00:00-08:00'];
-    tickets.apply(1, founding({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second }));
+    tickets.apply(1, bootstrap({ ...event('match', 9), starts: first }, { ...event('gala', 9), starts: second }));
     const chosen = (now: string) => tickets.resolve([{ n: 1 }], Date.parse(now));
     expect(chosen('2026-11-28T21:59:59-08:00')).toMatchObject({ items: [{ event: 'match' }] });
     expect(chosen('2026-11-28T22:00:00-08:00')).toMatchObject({ items: [{ event: 'gala' }] });
@@ -500,7 +500,7 @@ describe('the hash chain', () => {
     const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
     const tickets = new Tickets();
     const pool = { id: 'match', name: 'Match', capacity: 3, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
-    tickets.apply(1, founding(pool));
+    tickets.apply(1, bootstrap(pool));
     run(tickets, buy('a', '2 match'), buy('b', '2 match'));
     tickets.apply(3, NO_OP);
     // Written by hand: sorted keys, no ballots, no messages.

@@ -2,7 +2,7 @@ import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
-import type { FoundingWait, LocalizedMessage, NotSelling } from '../i18n/messages';
+import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
 import type { EventState, LogEntryView, ProgressResponse, Response, Role, SoldItem } from './responses';
@@ -11,7 +11,7 @@ import type { Approval, SessionView } from './session';
 /** Whether a kiosk can sell. starting: it has just started, and does not know yet whom it reaches. */
 export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
 
-export type { FoundingWait, NotSelling };
+export type { BootstrapWait, NotSelling };
 
 export interface KioskOnScreen {
   readonly id: KioskId;

@@ -32,7 +32,7 @@ function batch(...commands: LoggedCommand[]): LogEntryView {
   return { slot: 2, ballot: '1.0.2', kind: 'batch', commands };
 }
 
-const FOUNDING: LogEntryView = {
+const BOOTSTRAP: LogEntryView = {
   slot: 1,
   ballot: '1.0.2',
   kind: 'founding',
@@ -47,7 +47,7 @@ const SHOW: ShowResponse = {
   op: 'show',
   confirmed: true,
   state: { events: [{ ...pool, sold: 4, remaining: 96 }], members: [1, 2, 3], leader: 2, applied: 2, hash: 'abc' },
-  log: [FOUNDING, batch(bought())],
+  log: [BOOTSTRAP, batch(bought())],
   firstSlot: 1,
 };
 
@@ -64,7 +64,7 @@ describe('show', () => {
 
   it('is made line by line', () => {
     let read = 0;
-    const log = new Proxy([FOUNDING, batch(bought())], {
+    const log = new Proxy([BOOTSTRAP, batch(bought())], {
       get: (target, key, receiver) => {
         if (typeof key === 'string' && /^\d+$/.test(key)) read += 1;
         return Reflect.get(target, key, receiver) as unknown;
@@ -93,7 +93,7 @@ describe('show', () => {
     ['2  1.0.2  no-op', { slot: 2, ballot: '1.0.2', kind: 'no-op', commands: [] }],
     [
       '1  1.0.2  founding  members 1 2 3, events match (100), gala (5)',
-      { ...FOUNDING, events: [...FOUNDING.events!, { id: 'gala', capacity: 5 }] },
+      { ...BOOTSTRAP, events: [...BOOTSTRAP.events!, { id: 'gala', capacity: 5 }] },
     ],
     ['2  1.0.2  kiosk 12  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(bought({ kiosk: 12 }))],
     ['2  1.0.2  kiosk 255  buy 4 match -> sale 2.1, tickets 1-4 (k1-9f3a:1)', batch(bought({ kiosk: 255 }))],

@@ -13,7 +13,7 @@ import { Tickets } from '../../tickets';
 export const UID = 'uid00000';
 const AT = 1_790_000_000_000;
 
-const FOUNDING: Bootstrap = {
+const BOOTSTRAP: Bootstrap = {
   kind: 'founding',
   uid: UID,
   locality: LOCALITY,
@@ -44,7 +44,7 @@ function command(slot: number, what: Record<string, unknown>): Command {
 
 /** The entry of a slot: mostly sales, and sometimes a cancel or void. */
 function valueAt(slot: number): Value {
-  if (slot === 1) return FOUNDING;
+  if (slot === 1) return BOOTSTRAP;
   if (slot % 10 === 0) return { kind: 'no-op' };
   if (slot % 7 === 0) return { kind: 'batch', at: 0, commands: [command(slot, { op: 'void', sale: `${slot - 2}.1` })] };
   return {
@@ -85,7 +85,7 @@ export async function folderOf(folder: string, entries: readonly AppliedEntry[],
  * @returns its history, which has the first `reported` of these sales
  */
 export async function soldOffline(folder: string, count: number, reported: number): Promise<readonly AppliedEntry[]> {
-  const { incarnation } = FOUNDING.members[0]!;
+  const { incarnation } = BOOTSTRAP.members[0]!;
   const sales = Array.from(
     { length: count },
     (_, index): ReserveSale => ({
@@ -103,7 +103,7 @@ export async function soldOffline(folder: string, count: number, reported: numbe
     }),
   );
   const { entries } = sold(2 + reported, (slot) => {
-    if (slot === 1) return { ...FOUNDING, version: RESERVES_VERSION, events: [{ ...FOUNDING.events[0]!, keep: 40 }] };
+    if (slot === 1) return { ...BOOTSTRAP, version: RESERVES_VERSION, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
     const what =
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
     return { kind: 'batch', at: AT, commands: [command(slot, { ...what, incarnation })] };

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import { formatResponse } from '../../../shared/commands/output';
 import { Tickets } from '../../tickets';
-import { batch, buy, event, founding } from '../../tickets/fixtures';
+import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
 import { refunds } from './refunds';
 
 it('lists what is left to refund of cancelled events, with totals', async () => {
   const tickets = new Tickets();
-  tickets.apply(1, founding(event('match', 10), event('gala', 10)));
+  tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
   const list = (of?: string) => refunds({ op: 'refunds', event: of }, tickets);
@@ -27,7 +27,7 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
 
 it('counts the cash of a sale with two cancelled events once, and names used tickets', async () => {
   const tickets = new Tickets();
-  tickets.apply(1, founding(event('match', 10), event('gala', 10)));
+  tickets.apply(1, bootstrap(event('match', 10), event('gala', 10)));
   const run = (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands));
   const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
   run({ ...buy('a', '1 gala + 1 match'), payment: { kind: 'split', cash: 1_000 } });

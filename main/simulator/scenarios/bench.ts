@@ -37,15 +37,15 @@ export function snapshotPage(hash: string, part: number) {
 }
 
 const MEMBERS = [member(1), member(2), member(3)];
-const FOUNDING: Value = {
+const BOOTSTRAP: Value = {
   kind: 'founding',
   uid: 'uid00000',
   locality: LOCALITY,
   members: MEMBERS,
   events: [{ id: 'demo', name: 'Demo', capacity: 9, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }],
 };
-/** The journal of a kiosk that knows slot 1, which founded the site of kiosks 1, 2 and 3. */
-export const FOUNDED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0, 1), value: FOUNDING };
+/** The journal of a kiosk that knows slot 1, which bootstrapped the site of kiosks 1, 2 and 3. */
+export const BOOTSTRAPPED: JournalRecord = { t: 'learn', slot: 1, ballot: ballot(0, 1), value: BOOTSTRAP };
 
 /** The log of a site that was never recovered, as a page names it. */
 export const FIRST_LOG = { generation: 1, recovery: '' } as const;

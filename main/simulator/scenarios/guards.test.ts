@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { JournalRecord } from '../../log/journal';
 import type { Value } from '../../log/values';
 import { ALPHA, NO_OP } from '../../paxos';
-import { Bench, ballot, buy, FIRST_LOG, FOUNDED, member, peer, sale, snapshotPage } from './bench';
+import { Bench, BOOTSTRAPPED, ballot, buy, FIRST_LOG, member, peer, sale, snapshotPage } from './bench';
 
 /** Messages that a replica must ignore: of another ballot, out of order, or from a kiosk without a vote. */
 
@@ -21,7 +21,7 @@ function proposed(bench: Bench): readonly { readonly slot: number; readonly valu
 
 describe('a candidate', () => {
   it('S7: ignores a promise of another ballot, which lacks what the sender has accepted since', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.step({ type: 'propose', command: buy('mine') });
     for (const other of [ballot(mine.round - 1, 1), ballot(mine.round + 1, 1), ballot(mine.round, 2)])
@@ -33,7 +33,7 @@ describe('a candidate', () => {
   });
 
   it('S5: ignores a promise with a missing page, which may contain a chosen value', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: sale(`s${slot}`) }));
     bench.from(2, { t: 'promise', ballot: mine, from: 3, chosen: 1, entries: entries.slice(1) });
@@ -46,9 +46,9 @@ describe('a candidate', () => {
   });
 
   it('is never a learner, even if the leader is gone or hands over to it', () => {
-    const offline = new Bench(9, [FOUNDED]);
+    const offline = new Bench(9, [BOOTSTRAPPED]);
     expect(() => offline.campaign()).toThrow('no campaign');
-    const heir = new Bench(9, [FOUNDED]);
+    const heir = new Bench(9, [BOOTSTRAPPED]);
     const leading = ballot(3, 2);
     heir.from(2, { t: 'prepare', ballot: leading, from: 2 });
     heir.answerRounds(leading);
@@ -60,7 +60,7 @@ describe('a candidate', () => {
 
 describe('a leader', () => {
   it('S31: gives up when a member has promised a higher ballot, but not when a non-member says so', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     bench.step({ type: 'connected', peer: peer(9) });
@@ -75,7 +75,7 @@ describe('a leader', () => {
   });
 
   it('starts a new configuration only by answers that hold all earlier slots and belong to this ballot', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     for (const kiosk of [4, 5]) bench.step({ type: 'connected', peer: peer(kiosk) });
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
@@ -94,7 +94,7 @@ describe('a leader', () => {
 
 describe('an acceptor', () => {
   it('S7: accepts a ballot only from the kiosk and incarnation that it names', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     for (const foreign of [ballot(5, 3), { ...ballot(5, 2), incarnation: 'another0' }]) {
       bench.from(2, { t: 'prepare', ballot: foreign, from: 2 });
       bench.from(2, { t: 'accept', ballot: foreign, chosen: 1, entries: [{ slot: 2, value: sale('foreign') }] });
@@ -109,7 +109,7 @@ describe('an acceptor', () => {
 describe('a kiosk that learns', () => {
   it('refuses the log of another site', () => {
     const bench = new Bench(9, []);
-    const { slot, ballot: opening, value } = FOUNDED as Extract<JournalRecord, { t: 'learn' }>;
+    const { slot, ballot: opening, value } = BOOTSTRAPPED as Extract<JournalRecord, { t: 'learn' }>;
     const foreign = { ...value, uid: 'uid00001' } as Value;
     bench.from(2, { t: 'log-page', ...FIRST_LOG, chosen: 1, entries: [{ slot, ballot: opening, value: foreign }] });
     expect(bench.applied).toEqual([]);
@@ -118,7 +118,7 @@ describe('a kiosk that learns', () => {
   });
 
   it('learns from one generation when linked with two, and says which one before it has the log', () => {
-    const { slot, ballot: opening, value } = FOUNDED as Extract<JournalRecord, { t: 'learn' }>;
+    const { slot, ballot: opening, value } = BOOTSTRAPPED as Extract<JournalRecord, { t: 'learn' }>;
     const opened = { slot, ballot: opening, value };
     const recovered = { generation: 2, recovery: '2.3:incarnation3' } as const;
     const first = new Bench(9, []);
@@ -151,7 +151,7 @@ describe('a kiosk that learns', () => {
   });
 
   it('S16: never mixes two snapshots: all parts must belong to the state that the first part names', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     bench.from(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
     for (const part of [snapshotPage('one', 0), snapshotPage('other', 1)]) bench.from(3, part);
     expect(bench.installs).toEqual([]);
@@ -164,7 +164,7 @@ describe('a recovery', () => {
   it('drops undecided membership changes and keeps everything else it holds', () => {
     const held = [sale('held'), change('undecided', 1, 2, 3, 4)];
     const records = held.map((value, index): JournalRecord => ({ t: 'accept', slot: index + 2, ballot: ballot(2, 2), value, chosen: 1 }));
-    const bench = new Bench(3, [FOUNDED, ...records]);
+    const bench = new Bench(3, [BOOTSTRAPPED, ...records]);
     bench.step({ type: 'recover', at: 7 });
     expect(bench.applied.slice(1, 4).map(({ value }) => value)).toEqual([
       sale('held'),

@@ -5,9 +5,9 @@ import { Site, type SiteOptions } from '../site';
 /** Every scenario runs with several seeds, which change the delays. */
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 
-/** A founded site with a leader. */
+/** A bootstrapped site with a leader. */
 export function opened(seed: number, options: Partial<SiteOptions> = {}): Site {
-  const site = new Site({ seed, founders: 3, ...options });
+  const site = new Site({ seed, initialMembers: 3, ...options });
   site.awaitLeader();
   return site;
 }

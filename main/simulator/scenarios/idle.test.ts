@@ -6,8 +6,8 @@ import { ended, opened } from './harness';
 
 const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
 
-function season(founders: number, events: number, capacity: number, keep: number): Site {
-  const site = opened(1, { founders, capacity, keep });
+function season(initialMembers: number, events: number, capacity: number, keep: number): Site {
+  const site = opened(1, { initialMembers, capacity, keep });
   checkIdle(site);
   for (let index = 1; index < events; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
   checkIdle(site);

@@ -44,7 +44,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 
   it('a crash is seen by its closed sockets, and the others sell again long before the heartbeat would time out', () => {
-    const site = opened(seed, { founders: seed % 2 === 0 ? 3 : 5 });
+    const site = opened(seed, { initialMembers: seed % 2 === 0 ? 3 : 5 });
     site.run(1_000);
     const leader = site.leader()!;
     site.crash(leader);
@@ -113,7 +113,7 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 
   it('priority decides between kiosks that could take over, and never replaces a leader that serves', () => {
-    const site = opened(seed, { founders: 5, priorities: new Map([[4, 9]]) });
+    const site = opened(seed, { initialMembers: 5, priorities: new Map([[4, 9]]) });
     site.run(2_000);
     const first = site.leader()!;
     site.run(3_000);

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { type Asked, Site } from '../site';
 import { ended, grow, opened, SEEDS, settled } from './harness';
 
-describe.each(SEEDS)('founding, seed %i', (seed) => {
-  it('S14: nobody votes before all founders have signed the same list', () => {
-    const site = new Site({ seed, founders: 3 });
+describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
+  it('S14: nobody votes before all initial members have signed the same list', () => {
+    const site = new Site({ seed, initialMembers: 3 });
     site.crash(3);
     site.run(5_000);
     expect(site.checker.length).toBe(0);
@@ -14,26 +14,26 @@ describe.each(SEEDS)('founding, seed %i', (seed) => {
     settled(site);
   });
 
-  it('S14: founders with different site files do not found the site, and say why', () => {
-    const site = new Site({ seed, founders: 3, odd: { kiosk: 2, capacity: 7 } });
+  it('S14: initial members with different site files do not bootstrap the site, and say why', () => {
+    const site = new Site({ seed, initialMembers: 3, odd: { kiosk: 2, capacity: 7 } });
     site.run(5_000);
     expect(site.checker.length).toBe(0);
     expect(site.view(1).bootstrap).toMatchObject({ kind: 'disagreement', said: { code: 'founder_with_other_events', values: [2] } });
   });
 
-  it('S14: if a founder loses its folder before the founding, the others have to start over', () => {
-    const site = new Site({ seed, founders: 3 });
+  it('S14: if an initial member loses its folder before the bootstrap, the others have to start over', () => {
+    const site = new Site({ seed, initialMembers: 3 });
     site.crash(3);
     site.run(1_000);
     // Kiosk 3 signs, and dies before the others hear of it. Then its folder is lost.
     site.start(3);
     site.run(30);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-    const founded = site.checker.length > 0;
+    const bootstrapped = site.checker.length > 0;
     site.wipe(3);
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
     site.run(5_000);
-    if (founded || site.checker.length > 0) expect(site.view(3).role).toBe('learner');
+    if (bootstrapped || site.checker.length > 0) expect(site.view(3).role).toBe('learner');
     else expect(site.view(1).bootstrap).not.toBeNull();
     for (const kiosk of [1, 2]) expect(site.view(kiosk).role).not.toBe('learner');
   });
@@ -62,7 +62,7 @@ describe.each(SEEDS)('founding, seed %i', (seed) => {
 
 describe.each(SEEDS)('members, seed %i', (seed) => {
   it('S32: a site grows from one to three to five kiosks and shrinks to one, and sells all the time', () => {
-    const site = opened(seed, { founders: 1, kiosks: 5 });
+    const site = opened(seed, { initialMembers: 1, kiosks: 5 });
     ended(site, site.buy(1, 1));
     grow(site, 1, [2, 3, 4, 5]);
     ended(site, site.buy(4, 1));
@@ -109,7 +109,7 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
   });
 
   it('S32: a site grows from one to three to five and shrinks to three under load, and nothing is lost', () => {
-    const site = opened(seed, { founders: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
+    const site = opened(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
     const sales: Asked[] = [];
     const under = (change: Asked) => {
       const selling = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));

@@ -181,7 +181,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('let both kiosks of a minority sell while they still reach each other', () => {
-    const site = opened(seed, { founders: 5, keep: 10 });
+    const site = opened(seed, { initialMembers: 5, keep: 10 });
     becomes(site, () => reserves(site).open.length === 5 && site.converged());
     site.split([1, 2], [3, 4, 5]);
     expect([1, 2, 3].map((id) => sell(site, id, 10).unreported)).toEqual([true, true, undefined]);

@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../log/journal';
 import type { Shop, Value } from '../../log/values';
 import type { Message } from '../../paxos';
 import { ALPHA, NO_OP } from '../../paxos';
-import { Bench, ballot, buy, countsStrangers, FIRST_LOG, FOUNDED, member, peer, sale } from './bench';
+import { Bench, BOOTSTRAPPED, ballot, buy, countsStrangers, FIRST_LOG, member, peer, sale } from './bench';
 
 /** Scenarios with one replica. The test sends it every message itself. */
 describe('what a disk holds', () => {
@@ -15,7 +15,7 @@ describe('what a disk holds', () => {
     ['a higher slot', 3, 3, true],
     ['nothing more', 3, 2, false],
   ])('S13: counts as lost data only if a peer has heard more: %s', (_, round, slot, forgot) => {
-    const bench = new Bench(1, [FOUNDED, own]);
+    const bench = new Bench(1, [BOOTSTRAPPED, own]);
     const { kiosk, incarnation } = member(1);
     bench.step({ type: 'connected', peer: { ...peer(9), remembers: { kiosk, incarnation, ballot: ballot(round, 2), slot } } });
     expect(bench.forgot).toBe(forgot);
@@ -23,7 +23,7 @@ describe('what a disk holds', () => {
 
   it('S16: does not change while a snapshot is being installed, whatever arrives', () => {
     const accepted: JournalRecord = { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('held'), chosen: 1 };
-    const bench = new Bench(1, [FOUNDED, accepted]);
+    const bench = new Bench(1, [BOOTSTRAPPED, accepted]);
     bench.from(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
     bench.from(3, { t: 'snapshot-page', slot: 30, hash: 'x', part: 0, parts: 1, kind: 'head', size: 1, at: 0, bytes: new Uint8Array(1) });
     bench.from(2, { t: 'log-page', ...FIRST_LOG, chosen: 2, entries: [{ slot: 2, ballot: ballot(1, 2), value: sale('held') }] });
@@ -32,13 +32,13 @@ describe('what a disk holds', () => {
   });
 
   it('S5: has no entry above a gap', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     bench.from(2, { t: 'log-page', ...FIRST_LOG, chosen: 3, entries: [{ slot: 3, ballot: ballot(1, 2), value: sale('third') }] });
     expect(bench.records).toEqual([]);
   });
 
   it('S16: repeats open requests and votes heard from peers after a snapshot', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     bench.step({ type: 'propose', command: { ...buy('x1'), op: 'cancel', target: 'r1' } });
@@ -54,7 +54,7 @@ describe('what a disk holds', () => {
 
 describe('choosing values, message by message', () => {
   it('S2: the value of the highest ballot is proposed again, even if only one member accepted it', () => {
-    const bench = new Bench(1, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }]);
+    const bench = new Bench(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }]);
     const mine = bench.campaign(ballot(5, 3));
     const promise = (entries: { slot: number; ballot: Ballot; value: Value }[]): Message<Shop> => ({
       t: 'promise',
@@ -76,13 +76,13 @@ describe('choosing values, message by message', () => {
   });
 
   it('S2: nothing is proposed before a majority has promised', () => {
-    const bench = new Bench(1, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }]);
+    const bench = new Bench(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }]);
     bench.campaign();
     expect(bench.of('accept')).toEqual([]);
   });
 
   it('S1: a promise that leaves out chosen slots counts only once this kiosk has them', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 4, entries: [] });
     expect(bench.of('accept')).toEqual([]);
@@ -97,8 +97,8 @@ describe('choosing values, message by message', () => {
     expect(bench.of('accept').at(-1)?.entries[0]?.slot).toBe(5);
   });
 
-  it('S6: a value of an old ballot is not applied when the chosen mark passes it', () => {
-    const bench = new Bench(3, [FOUNDED]);
+  it('S6: a value of an old ballot is not applied when the commit index passes it', () => {
+    const bench = new Bench(3, [BOOTSTRAPPED]);
     bench.from(1, { t: 'accept', ballot: ballot(1, 1), chosen: 1, entries: [{ slot: 2, value: sale('ann') }] });
     bench.from(2, { t: 'commit', ballot: ballot(2, 2), chosen: 4 });
     expect(bench.applied.map(({ slot }) => slot)).toEqual([1]);
@@ -113,7 +113,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S6: a leader that learns of a slot chosen in a higher ballot steps down, and calls nothing chosen in its own', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     // Kiosk 2 has accepted this sale. Kiosks 3 and 4 have another leader. A learner, which has promised nothing, sends what that leader
@@ -133,7 +133,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S6: a leader that installs a snapshot steps down: a snapshot does not say in which ballots its slots were chosen', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     bench.step({ type: 'propose', command: buy('overruled') });
@@ -144,7 +144,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S7: accepts of other ballots, from non-members, or repeated ones do not count', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = countsStrangers(bench);
     expect(bench.applied).toHaveLength(1);
     bench.from(2, { t: 'accepted', ballot: mine, slots: [2] });
@@ -152,7 +152,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S9: the accepted ballot never goes back', () => {
-    const bench = new Bench(3, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: sale('bob'), chosen: 1 }]);
+    const bench = new Bench(3, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(4, 2), value: sale('bob'), chosen: 1 }]);
     bench.from(1, { t: 'accept', ballot: ballot(3, 1), chosen: 1, entries: [{ slot: 2, value: sale('ann') }] });
     expect(bench.records).toEqual([]);
     expect(bench.of('reject')).toEqual([{ t: 'reject', ballot: ballot(3, 1), promised: ballot(4, 2) }]);
@@ -162,7 +162,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S10: a late Prepare of an earlier leader is refused, and a repeated one gets the same answer', () => {
-    const bench = new Bench(3, [FOUNDED]);
+    const bench = new Bench(3, [BOOTSTRAPPED]);
     for (let time = 0; time < 2; time += 1) bench.from(2, { t: 'prepare', ballot: ballot(7, 2), from: 2 });
     expect(bench.of('promise')).toHaveLength(2);
     expect(bench.records.filter(({ t }) => t === 'promise')).toHaveLength(1);
@@ -180,7 +180,7 @@ describe('choosing values, message by message', () => {
     });
     // Kiosk 1 proposed its change in slot 2. Kiosk 2 led next and did not know it. Of its proposals for slots 2 and 3, only the change
     // reached kiosk 3.
-    const bench = new Bench(1, [FOUNDED, { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 4), chosen: 1 }]);
+    const bench = new Bench(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 1), value: change('c1', 4), chosen: 1 }]);
     const mine = bench.campaign(ballot(2, 2));
     const entries = [{ slot: 3, ballot: ballot(2, 2), value: change('c2', 5) }];
     bench.from(3, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries });
@@ -196,7 +196,7 @@ describe('choosing values, message by message', () => {
     // Kiosk 3 has led them through the change and sold in slot 18 with kiosks 4 and 5. Kiosk 1 does not know that anything was chosen.
     const theirs = ballot(1, 3);
     const records = held.map((entry): JournalRecord => ({ t: 'accept', ...entry, ballot: theirs, chosen: 1 }));
-    const bench = new Bench(1, [FOUNDED, ...records]);
+    const bench = new Bench(1, [BOOTSTRAPPED, ...records]);
     bench.step({ type: 'disconnected', kiosk: 3 });
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
@@ -219,7 +219,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S3: a read whose index is before the last slot of the old members is confirmed by them', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     for (const kiosk of [4, 5]) bench.step({ type: 'connected', peer: peer(kiosk) });
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
@@ -239,7 +239,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S29: an answer to a round that this run did not begin confirms nothing', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     bench.step({ type: 'read', id: 'stale' });
@@ -251,7 +251,7 @@ describe('choosing values, message by message', () => {
   });
 
   it('S29: an answer to a round from before a sleep confirms nothing', () => {
-    const bench = new Bench(1, [FOUNDED]);
+    const bench = new Bench(1, [BOOTSTRAPPED]);
     const mine = bench.campaign();
     bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
     expect(bench.replica.view(bench.now).role).toBe('leader');

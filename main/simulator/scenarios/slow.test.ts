@@ -15,7 +15,7 @@ const NETWORKS = [
 describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
   it.each(SEEDS)('a leader is elected, sells, and is replaced when it dies, seed %i', (seed) => {
     const trip = 2 * delayMax;
-    const site = new Site({ seed, founders: 3, faults: { ...CALM, delayMin, delayMax } });
+    const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
     site.awaitLeader(10 * trip + 2_000);
     for (const kiosk of [1, 2, 3]) expect(ended(site, site.buy(kiosk), 4 * trip + 500)).toMatchObject({ ok: true });
     // Two may have campaigned at the same time. From now on nobody does.

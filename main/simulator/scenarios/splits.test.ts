@@ -23,7 +23,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
 
   it('in both directions: a majority sells, a minority does not, and nothing is lost when it heals', () => {
     for (const [index, { left, right }] of splits(n).entries()) {
-      const site = opened(index + 1, { founders: n });
+      const site = opened(index + 1, { initialMembers: n });
       site.split(left, right, index % 2 === 0);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
@@ -41,7 +41,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
 
   it('in one direction: a majority sells, nothing is sold twice, and every request is sold once it heals', () => {
     for (const [index, { left, right }] of splits(n).entries()) {
-      const site = opened(index + 1, { founders: n });
+      const site = opened(index + 1, { initialMembers: n });
       for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
@@ -65,7 +65,7 @@ describe('S24: a duel', () => {
       const n = seed % 2 === 0 ? 3 : 5;
       const site = new Site({
         seed,
-        founders: n,
+        initialMembers: n,
         faults: { ...CALM, loss: 0.05, doubling: 0.05, delayMin: 0, delayMax: 30, syncMin: 0, syncMax: 10 },
       });
       const leader = site.awaitLeader(6_000);
@@ -80,7 +80,7 @@ describe('S24: a duel', () => {
 
 describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   it('S26: the only one of five that reaches all others takes over from a leader without a majority', () => {
-    const site = opened(seed, { founders: 5 });
+    const site = opened(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     for (const a of rest) {
@@ -92,7 +92,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   });
 
   it('S27: the only kiosk that reaches a majority wins, even if its log is behind', () => {
-    const site = opened(seed, { founders: 5 });
+    const site = opened(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     site.isolate(hub);
@@ -119,7 +119,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   });
 
   it('S28: in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
-    const site = opened(seed, { founders: 5 });
+    const site = opened(seed, { initialMembers: 5 });
     const round = site.view(3).ballot.round;
     for (const a of [1, 2, 3, 4, 5]) for (const b of [1, 2, 3, 4, 5]) if (b > a + 1) site.cut(a, b);
     site.run(6_000);
@@ -132,7 +132,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   });
 
   it('S28: over a bridge there is at most one change of leader, and each of the five sells', () => {
-    const site = opened(seed, { founders: 5 });
+    const site = opened(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [bridge = 0, ...others] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     const left = [leader, others[0]!];

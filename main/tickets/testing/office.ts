@@ -2,7 +2,7 @@ import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { Value } from '../../log/values';
-import { batch, buy, event, founding } from '../fixtures';
+import { batch, bootstrap, buy, event } from '../fixtures';
 import { Ledger } from '../ledger';
 import { Tickets } from '../tickets';
 
@@ -17,7 +17,7 @@ export class Office {
   private readonly reserve;
 
   constructor() {
-    this.apply({ ...founding(event('match', 100)), version: 2 });
+    this.apply({ ...bootstrap(event('match', 100)), version: 2 });
     this.change({ keep: 10 });
     this.lend(null);
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE)!);

@@ -12,7 +12,7 @@ export interface LocalizedMessage {
 }
 
 /** What a kiosk waits for before the site is founded. */
-export type FoundingWait =
+export type BootstrapWait =
   | { readonly kind: 'connecting' }
   /** It has lost its data, and can't reach a kiosk that has them. */
   | { readonly kind: 'no_sales' }
@@ -22,7 +22,7 @@ export type FoundingWait =
 
 /** Why a kiosk can't sell. `notSelling` formats it. */
 export type NotSelling =
-  | FoundingWait
+  | BootstrapWait
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
   /** It can't link until the network, the clock or a port is fixed. The name of this kind is part of the client's JSON. */
   | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
