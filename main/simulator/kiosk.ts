@@ -59,18 +59,7 @@ export interface KioskPorts {
 }
 
 /** A crash can come before each effect, and after each step of the disk before the engine hears of it. */
-export const CRASH_POINTS = [
-  'append',
-  'save',
-  'send',
-  'applied',
-  'installed',
-  'response',
-  'read-response',
-  'on disk',
-  'saved',
-  'dropped',
-] as const;
+export const CRASH_POINTS = ['append', 'save', 'send', 'applied', 'installed', 'response', 'on disk', 'saved', 'dropped'] as const;
 /** The same for the ledger. Only runs with reserves reach these. */
 export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'ledger response'] as const;
 export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[number];
@@ -492,6 +481,7 @@ export class SimulatedKiosk {
 
 function crashPointBefore(effect: Effect): CrashPoint | null {
   if (effect.type === 'stop' || effect.type === 'log' || effect.type === 'save-fences') return null;
+  if (effect.type === 'read-response') return 'response';
   const isFromLedger = effect.type === 'response' && effect.outcome.kind === 'applied' && effect.outcome.fromLedger;
   return isFromLedger ? 'ledger response' : effect.type;
 }

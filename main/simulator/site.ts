@@ -43,6 +43,8 @@ const KEPT_SLOTS = 20;
 /** Crash points that are rarely reached. The others are used less often in proportion. */
 const SELDOM: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
 const RARE = 0.02;
+/** A response is less common than a message or a write, but not rare. */
+const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 /** Messages kept for `echo`. */
 const ECHOES_MAX = 20_000;
@@ -543,7 +545,8 @@ export class Site {
   private crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean {
     const count = this.crashPoints.get(name)!;
     count.passed += 1;
-    if (!this.random.chance(this.faults.crashPointChance * (SELDOM.has(name) ? 1 : RARE))) return false;
+    const weight = SELDOM.has(name) ? 1 : name === 'response' ? RESPONSE_WEIGHT : RARE;
+    if (!this.random.chance(this.faults.crashPointChance * weight)) return false;
     count.crashed += 1;
     this.say(kiosk.id, `crashes at "${name}"`);
     kiosk.crash();
