@@ -5,7 +5,7 @@ import type { Jobs } from './jobs';
 import type { PrintJob } from './records';
 import { same, type TicketName } from './ticketNames';
 
-/** A claim that was sent and not answered. It is repeated with the same id and tickets. */
+/** A claim that has been sent and has no response yet. It is retried with the same id and tickets. */
 interface Claim {
   readonly requestId: string;
   readonly sale: string;
@@ -15,7 +15,7 @@ interface Claim {
   readonly jobs: readonly string[];
 }
 
-/** The queue drops refunded tickets, and claims the others again. */
+/** After these refusals, the queue drops the refunded tickets and claims the others again. */
 const REFUNDED: ReadonlySet<Reason> = new Set(['already_void', 'cancelled']);
 
 /** Claims pages in the log before they are printed, so that no ticket has two originals. */
@@ -27,7 +27,7 @@ export class Claims {
     private readonly deps: Pick<QueueDeps, 'sale' | 'isOffline' | 'execute'>,
   ) {}
 
-  /** True while a claim has no answer. Until then no other is made, unless that claim waits for the network. */
+  /** True while a claim has no response. No new claim is made meanwhile, unless the open one is waiting for the network. */
   get waits(): boolean {
     return this.due !== undefined;
   }
@@ -36,7 +36,7 @@ export class Claims {
     return [...this.open].find(({ sale }) => !needsNetwork(this.deps, sale));
   }
 
-  /** Claims jobs of one sale, kind and clerk. @returns those that may be printed */
+  /** Claims jobs that have the same sale, kind and clerk, and returns those that may now be printed. */
   async claim(group: readonly PrintJob[]): Promise<readonly PrintJob[]> {
     const { id, sale, kind, clerk } = group[0]!;
     for (const job of group) await this.jobs.set(job, { state: 'rendering', reason: null, detail: null });
@@ -52,7 +52,7 @@ export class Claims {
     return this.send(claim);
   }
 
-  /** Repeats the oldest claim that has no answer, if there is one. @returns the jobs that may be printed */
+  /** Retries the oldest claim that has no response, if any, and returns the jobs that may now be printed. */
   async askAgain(): Promise<readonly PrintJob[]> {
     const { due } = this;
     return due === undefined ? [] : this.send(due);

@@ -10,10 +10,10 @@ const CONFIRM_MS = 2_000;
 /** Time between attempts without a majority. */
 export const RETRY_MS = 2_000;
 
-/** The page never reached a printer or a file. */
+/** The failures after which the page has certainly not reached a printer or a file. */
 const NO_PAPER: ReadonlySet<PrintReason> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
 
-/** Printed tickets that the log doesn't know of yet. Once it does, no other kiosk offers to print them. */
+/** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
   /** When each job was printed, by the monotonic clock. */
   private readonly since = new Map<string, number>();
@@ -34,7 +34,7 @@ export class Confirmations {
     return this.since.has(job.id);
   }
 
-  /** The job was printed. */
+  /** Schedules the confirmation of a job that was printed. */
   async add(job: PrintJob): Promise<void> {
     if (job.kind === 'tickets') this.since.set(job.id, performance.now());
     else await this.jobs.letGo(job);
@@ -44,7 +44,7 @@ export class Confirmations {
     this.since.delete(job.id);
   }
 
-  /** Takes back the claims of pages that certainly did not come out, so that their next print is no copy. */
+  /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
   async takeBack(): Promise<void> {
     for (const job of this.jobs.in('failed')) {
       if (job.reason === null || !NO_PAPER.has(job.reason)) continue;
@@ -53,7 +53,7 @@ export class Confirmations {
       if (missing.length === 0 || needsNetwork(this.deps, job.sale)) continue;
       const response = await this.deps.execute({
         op: 'confirm',
-        // Repeated with the same id, it takes back no other claim.
+        // The id is fixed, so that a retry can't release a later claim.
         id: `${job.id}-missing`,
         sale: job.sale,
         clerk: job.clerk,

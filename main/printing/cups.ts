@@ -4,7 +4,7 @@ import { localized } from '../../shared/i18n/messages';
 import { ask, groups, NoAnswer, statusIsOk } from './ipp';
 import type { SpooledState, Spooler, Submission, Submitted } from './spooler';
 
-/** Jobs searched for a name. CUPS keeps 500. */
+/** The maximum number of jobs that are searched for a name. CUPS keeps 500 by default. */
 const JOBS_MAX = 500;
 const MEDIA: Readonly<Record<Paper, string>> = { ticket: 'custom_ticket_80x127mm', a4: 'iso_a4_210x297mm' };
 
@@ -29,7 +29,7 @@ const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'c
   completed: 'done',
 };
 
-/** Printers of CUPS (Linux, macOS), over IPP and its local socket. Jobs are identified by their name only. */
+/** Prints through CUPS (Linux and macOS), using IPP over its local socket. Jobs are identified by their names. */
 export class CupsSpooler implements Spooler {
   readonly follows = true;
 
@@ -76,7 +76,7 @@ export class CupsSpooler implements Spooler {
     });
   }
 
-  /** First asks for the jobs that are not completed: they are few, and usually enough. */
+  /** Looks up jobs by name. It asks for the active jobs first, because they are few and usually include all that are wanted. */
   private async jobs(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, Group> | null> {
     const found = new Map<string, Group>();
     try {

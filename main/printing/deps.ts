@@ -23,13 +23,13 @@ export interface QueueDeps {
   /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
   readonly render: (job: PrintJob, sale: SaleView) => Promise<Uint8Array>;
   readonly log: (line: string) => void;
-  /** Delay before printers and old jobs are first looked at. Starting the kiosk is more urgent. */
+  /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
   readonly firstLookMs?: number;
 }
 
 /**
- * A kiosk that sells alone can claim and confirm only the sales in its ledger. It doesn't try the others, because each try would hold up
- * the next customer's tickets.
+ * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales in its ledger. It does
+ * not try the others, because each attempt would delay the next customer's tickets.
  */
 export function needsNetwork(deps: Pick<QueueDeps, 'sale' | 'isOffline'>, sale: string): boolean {
   return deps.isOffline() && deps.sale(sale)?.unreported !== true;

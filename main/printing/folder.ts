@@ -11,7 +11,7 @@ function pdfFile(folder: string, job: PrintJob): string {
   return path.join(folder, `${what}-sale-${job.sale}-${job.id}.pdf`);
 }
 
-/** "PDF to a folder": writes the whole file or none. */
+/** Writes a job's PDF atomically, for the printer "PDF to a folder". A failure is returned as a value. */
 export async function writePdf(folder: string, job: PrintJob, pdf: Uint8Array): Promise<Written> {
   const file = pdfFile(folder, job);
   try {

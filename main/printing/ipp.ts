@@ -4,8 +4,9 @@ import type { Group, Response } from '@sealsystems/ipp';
 import { withTimeout } from '../../shared/timeout';
 
 /**
- * A local spooler answers at once or hangs: in an old CUPS one slow client blocks all others (CVE-2025-58436). So each request has a time
- * limit for the whole answer. Printing a page gets a longer one, because after a timeout nobody knows whether the page was printed.
+ * A local spooler either responds at once or hangs: in old versions of CUPS, one slow client blocks all others (CVE-2025-58436). So each
+ * request has a time limit for the whole response. Submitting a page gets a longer one, because after a timeout nobody knows whether the
+ * page was printed.
  */
 const ANSWER_MS = 5_000;
 const PAGE_ANSWER_MS = 10_000;
@@ -13,12 +14,12 @@ const IPP_PORT = 631;
 const SOCKETS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];
 const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Loaded on first use: it is as large as the kiosk's own code. */
+/** Loads the IPP library on first use, because it is as large as the kiosk's own code. */
 async function library() {
   return (await import('@sealsystems/ipp')).default;
 }
 
-/** The spooler did not answer. `sent`: it may have received the request. */
+/** The spooler did not respond. If `sent` is true, it may have received the request. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer';
   constructor(
@@ -31,7 +32,7 @@ export class NoAnswer extends Error {
 
 type Place = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
-/** Where the spooler is, as CUPS' own tools find it: CUPS_SERVER, the system's socket, port 631 of this machine. */
+/** Returns the addresses to try, in the order that CUPS' own tools use: CUPS_SERVER, the system's socket, and local port 631. */
 function spoolerPlaces(environment: Readonly<Record<string, string | undefined>> = process.env): readonly Place[] {
   const { CUPS_SERVER } = environment;
   if (CUPS_SERVER?.startsWith('/')) return [{ socketPath: CUPS_SERVER }];
@@ -107,8 +108,8 @@ function userName(): string {
 }
 
 /**
- * Uses a new connection, so that no other request waits for this one. Sends the request in one piece, so that a stopped kiosk leaves no
- * half request.
+ * Posts a request over a new connection, so that it can't delay another one. The request is written in one piece, so that a kiosk that is
+ * stopped never leaves half a request at the spooler.
  */
 async function post(place: Place, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
   let sent = false;

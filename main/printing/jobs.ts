@@ -4,7 +4,7 @@ import type { PrintJob, Records } from './records';
 /** The jobs of a print queue, oldest first. A job is changed on disk before it is changed in memory. */
 export class Jobs {
   private jobs: readonly PrintJob[];
-  /** Ordered but not yet saved. */
+  /** Jobs that have been added but are not durable yet. */
   private coming: readonly PrintJob[] = [];
   private last: Promise<unknown> = Promise.resolve();
 
@@ -16,7 +16,7 @@ export class Jobs {
     this.jobs = kept.map(afterRestart);
   }
 
-  /** The same array until a job changes. */
+  /** All jobs. The array is replaced whenever a job changes, so it can be compared by identity. */
   get all(): readonly PrintJob[] {
     return this.jobs;
   }
@@ -29,7 +29,7 @@ export class Jobs {
     return this.jobs.filter(({ state }) => states.includes(state));
   }
 
-  /** All open jobs, from the moment they are ordered. The same tickets can't be ordered again meanwhile. */
+  /** Returns the unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
   onTheirWay(): readonly PrintJob[] {
     return [...this.jobs.filter(isOnItsWay), ...this.coming];
   }
@@ -46,7 +46,7 @@ export class Jobs {
     this.onChange();
   }
 
-  /** Changes a job in its current state. A job that was removed meanwhile stays removed. */
+  /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   set(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
     return this.inTurn(async () => {
       const known = this.get(job.id);
@@ -77,7 +77,7 @@ export class Jobs {
   }
 }
 
-/** Jobs that were not sent to a printer before a restart are only printed if a clerk says so. The customer may have left. */
+/** Fails a job that had not reached a printer before a restart. The customer may have left, so a clerk decides whether to print it. */
 function afterRestart(job: PrintJob): PrintJob {
   return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
 }

@@ -15,7 +15,7 @@ export interface PageSize {
   readonly heightMm: number;
 }
 
-/** The signed code of a ticket. @throws Error with a message for the clerk if this kiosk has no signing key */
+/** Returns the signed code of a ticket. @throws AppError if this kiosk has no signing key */
 export type CodeOf = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
 export interface PageDeps {
@@ -34,7 +34,7 @@ const PER_SHEET = 4;
 /** Length of the cut marks in the margin. */
 const MARK_MM = 6;
 
-/** Previews of all tickets of a sale that are left, each marked as the next print would be. */
+/** Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be. */
 export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
     item.tickets.flatMap((number, place) => {

@@ -3,19 +3,20 @@ import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';
 
 /**
- * Most pages that a printer has at a time. With few, little is unknown after a crash, and waiting pages can still be printed elsewhere.
+ * The maximum number of pages in flight to a printer in each state. A low limit leaves few pages in doubt after a crash, and lets the
+ * waiting ones be printed elsewhere.
  */
 const IN_FLIGHT: Readonly<Record<PrinterState, number>> = {
   ready: 4,
   untold: 4,
-  // CUPS may report an old state, which only another page can change.
+  // CUPS may report a stale state, which it refreshes only when it gets another page.
   out_of_paper: 1,
   unreachable: 1,
   stopped: 0,
   none: 0,
 };
 
-/** The printers of this machine, as last reported by the spooler, and the folder. */
+/** The printers of this machine as the spooler last reported them, plus "PDF to a folder". */
 export class Printers {
   private found: readonly PrinterView[] = [];
   private answers = true;
@@ -44,12 +45,12 @@ export class Printers {
     return Math.max(0, IN_FLIGHT[state] - there);
   }
 
-  /** The default choice. */
+  /** Returns the system's default printer, with ticket paper. */
   standard(): PrintChoice {
     return { printer: this.found.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'ticket' };
   }
 
-  /** All choices. A missing printer is still listed if it is chosen or has jobs. */
+  /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
     const printers = this.found.map((printer) => (this.answers ? printer : { ...printer, state: 'unreachable' as const, detail: null }));
     for (const name of new Set([choice.printer, ...this.jobs.all.filter(({ state }) => state !== 'done').map(({ printer }) => printer)])) {

@@ -17,14 +17,14 @@ const IDLE_MS = 5_000;
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 /** Printed jobs that stay visible. */
 const DONE_SHOWN = 20;
-/** How many waiting jobs a round compares with their sales. If there are more, they take turns. */
+/** How many waiting jobs are checked against their sales in one round. If there are more, later rounds continue with the rest. */
 const TIDIED_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
- * The print queue of a kiosk. Each job is saved, claimed in the log, rendered, saved as submitted, and given to the spooler under the
- * job's id. The queue follows it there by that name until it is printed, and then confirms it in the log. If a crash leaves a job in
- * doubt, the clerk is asked. A page that may have been printed is never sent again by itself.
+ * The print queue of a kiosk. Each job is saved, claimed in the log, rendered, saved as submitted, and handed to the spooler with its id as
+ * the job name. The queue polls the spooler until the job is printed, and then confirms it in the log. If a crash leaves a job in doubt,
+ * the clerk is asked. A page that may have been printed is never resubmitted automatically.
  */
 export class PrintQueue {
   private readonly records: Records;
@@ -40,7 +40,7 @@ export class PrintQueue {
   private working: Promise<void> | null = null;
   private again = false;
   private ended = false;
-  /** Clerks' answers that are being carried out, by job. */
+  /** The clerks' decisions that are being executed, by job id. */
   private readonly answering = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
@@ -59,18 +59,18 @@ export class PrintQueue {
     return { version: this.version, ...this.current() };
   }
 
-  /** Calls the listener with each new view. @returns a function that ends this */
+  /** Calls the listener with each new view, and returns a function that unsubscribes it. */
   subscribe(listener: (view: PrintQueueView) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
 
-  /** Like `kick`, but only at first and while a job is unfinished. An idle queue need not ask the spooler after each sale. */
+  /** Calls `wake` if the queue has not run yet or has unfinished work. An idle queue need not poll the spooler after each sale. */
   resume(): void {
     if (this.version === 0 || this.confirmations.areDue || this.jobs.all.some(({ state }) => state !== 'done')) this.kick();
   }
 
-  /** Checks again soon: something that jobs wait for may have happened. */
+  /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
   kick(): void {
     if (this.ended) return;
     if (this.working !== null) {
@@ -123,7 +123,7 @@ export class PrintQueue {
     }));
     if (receipt) jobs.push({ ...base, id: order, kind: 'receipt', tickets: [], copy: null });
     await this.jobs.add(jobs);
-    // Printing these tickets again answers earlier questions about them.
+    // Printing these tickets again supersedes their earlier failed or unknown jobs.
     const answered = this.jobs.all.filter(
       (job) => job.kind === 'tickets' && asksClerk(job) && job.sale === sale.sale && job.tickets.every((ticket) => holds(wanted, ticket)),
     );
@@ -132,7 +132,7 @@ export class PrintQueue {
     return jobs.map(({ id }) => id);
   }
 
-  /** A clerk's answer about a job. A second tap counts as the same answer. @throws Error with a message for the clerk */
+  /** Executes a clerk's decision about a job. A second call joins the one in progress. @throws AppError with a message for the clerk */
   answer(id: string, response: PrintAnswerKind): Promise<void> {
     const running = this.answering.get(id);
     if (running !== undefined) return running;
@@ -148,14 +148,14 @@ export class PrintQueue {
     this.publish();
   }
 
-  /** Waits at most this long for pages on their way to a printer, then ends. */
+  /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
   async finish(patienceMs: number): Promise<void> {
     const deadline = performance.now() + patienceMs;
     while (this.jobs.onTheirWay().length > 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
     await this.end();
   }
 
-  /** Ends at once. The next process continues from the disk. */
+  /** Stops the queue after the current round. The next process resumes from the saved jobs. */
   async end(): Promise<void> {
     this.ended = true;
     if (this.timer !== null) clearTimeout(this.timer);
@@ -228,7 +228,7 @@ export class PrintQueue {
     await this.confirmations.add(job);
   }
 
-  /** Removes what no longer has to be printed or answered: refunded tickets, and those that another kiosk has printed. */
+  /** Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. */
   private async tidy(): Promise<void> {
     const waiting = this.jobs.all.filter((job) => asksClerk(job) || job.state === 'queued');
     const from = this.tidyFrom < waiting.length ? this.tidyFrom : 0;
@@ -284,12 +284,12 @@ export class PrintQueue {
       await this.jobs.set(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
-  /** Renders the pages and sends them. Once a job is saved as submitted, only the printer knows what became of it. */
+  /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
   private async leave(jobs: readonly PrintJob[]): Promise<void> {
     for (const claimed of jobs) {
       const sale = this.deps.sale(claimed.sale);
       if (sale === null) continue;
-      // Some may have been refunded while the answer to the claim was on its way.
+      // Some tickets may have been refunded while the claim was in flight.
       const tickets = claimed.tickets.filter((ticket) => !isVoid(sale, ticket));
       if (claimed.kind === 'tickets' && tickets.length === 0) {
         await this.remove(claimed);

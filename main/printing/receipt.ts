@@ -16,7 +16,7 @@ const ITEM_HEIGHT = 122;
 /** Lines per page. A sale has at most 20. */
 const ITEMS_PER_PAGE = 5;
 
-/** The receipt of a sale, on pages of the size of a ticket. @param copy 0 for the original, n for COPY n */
+/** Draws the receipt of a sale on ticket-sized pages. `copy` is 0 for the original, and n for COPY n. */
 export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language, copy: number): readonly string[] {
   const texts = CATALOGUES[language].paper;
   const count = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));

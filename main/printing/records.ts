@@ -6,13 +6,13 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 
-/** A message saved on disk. Unknown codes of another version are dropped. */
+/** A message as it is saved on disk. A code that this version does not know fails validation. */
 const localizedMessageSchema = z.object({
   code: z.enum(MESSAGE_CODES),
   values: z.array(z.unknown()),
 });
 
-/** Jobs that were ordered together differ by the number at the end of their ids. */
+/** Compares job ids numerically, because the jobs of one order differ only in a number at the end. */
 const inOrder = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
 const jobSchema = z.object({
@@ -68,7 +68,7 @@ export class Records {
     this.choice = new Collection({ file: path.join(folder, 'choice.db'), schema: choiceSchema, oldFiles: /^(choice)\.json$/, log });
   }
 
-  /** What can't be read is logged and left out. */
+  /** Loads the saved queue. Anything that can't be read is logged and skipped. */
   async load(): Promise<SavedQueue> {
     const [jobs, [choice = null]] = await Promise.all([this.jobs.load(), this.choice.load()]);
     return { records: this, jobs: jobs.sort((a, b) => a.at - b.at || inOrder(a.id, b.id)), choice };
@@ -96,7 +96,10 @@ export class Records {
   };
 }
 
-/** The queue takes back the claim of such a job. If its page has been printed since, the next print would be a second original. */
+/**
+ * Reports whether an outdated version of this job is dangerous. The queue would release its claim, and if the page has been printed since,
+ * the next print would be a second original.
+ */
 function isUnsafeIfStale(job: PrintJob): boolean {
   return (job.state === 'rendering' || job.state === 'failed') && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }

@@ -26,11 +26,11 @@ export interface Submission {
 export interface Spooler {
   /** Whether it can report the state of a job. If not, the clerk has to say whether each page was printed. */
   readonly follows: boolean;
-  /** Null if it does not answer. */
+  /** Returns all printers, or null if the spooler does not respond. */
   printers(): Promise<readonly PrinterView[] | null>;
   submit(job: Submission): Promise<Submitted>;
-  /** The jobs with these names that it knows; null if it does not answer. */
+  /** Returns the state of each named job that the spooler knows, or null if it does not respond. */
   find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null>;
-  /** Asks it to cancel a job. `find` tells the outcome. */
+  /** Asks the spooler to cancel a job. `find` reports the outcome. */
   cancel(printer: string, name: string): Promise<void>;
 }

@@ -53,7 +53,7 @@ export function qr(code: string, x: number, y: number, side: number): string {
   return `<g transform="translate(${x} ${y}) scale(${side / size})">${box(0, 0, size, size, `fill="${PAPER}"`)}<path d="${runs.join('')}" fill="${INK}" shape-rendering="crispEdges"/></g>`;
 }
 
-/** The greatest possible width of a text, in font sizes. */
+/** Returns an upper bound of a text's width, as a multiple of the font size. */
 export function measureText(content: string): number {
   return [...content].reduce((sum, letter) => sum + letterWidth(letter), 0);
 }
@@ -64,7 +64,7 @@ function letterWidth(letter: string): number {
   return hundredths === undefined ? WIDEST : hundredths / 100;
 }
 
-/** Fits a text on one line: the largest font from `size` down to the smallest, then cut. */
+/** Fits a text on one line with the largest font between `minSize` and `size`. If none fits, the text is truncated. */
 export function fitted(
   content: string,
   width: number,
@@ -107,7 +107,7 @@ function shortened(content: string, width: number, size: number, spacing = 0): s
   return `${letters.join('').trimEnd()}…`;
 }
 
-/** Breaks words that are wider than a line. */
+/** Breaks words into lines of at most `width` font sizes. A word that is wider than a line is split. */
 function broken(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {

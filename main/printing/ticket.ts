@@ -13,7 +13,7 @@ const INNER = WIDTH - 2 * MARGIN;
 /** Where the ticket is torn: the upper part stays with the customer. */
 const TEAR = 700;
 const QR_SIZE = 400;
-/** Width of the text across the whole paper. */
+/** The width of the text in the VOID stamp. */
 const STAMP_WIDTH = 740;
 const STAMP_SPACING = 12;
 
@@ -54,7 +54,7 @@ export function ticketSvg(drawing: TicketDrawing): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${deps.join('')}</svg>`;
 }
 
-/** The black field with the event's name, to be seen across a counter. */
+/** Draws the black header with the event's name, large enough to be read across a counter. */
 function head({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
   const live = sale.status === 'live';
@@ -130,13 +130,13 @@ function stub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTex
   ].join('');
 }
 
-/** Across the whole paper, so that nobody takes it for a valid ticket. */
+/** Draws VOID across the whole page, so that nobody mistakes it for a valid ticket. */
 export function voidStamp(texts: PrintTexts): string {
   const { size, content } = fitted(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }
 
-/** A text on one line of this width, whatever its length. */
+/** Draws a text on one line, shrinking or truncating it to fit the width. */
 export function oneLine(x: number, y: number, content: string, width: number, size: number, least: number, style: Style): string {
   const fits = fitted(content, width, size, least, style.spacing);
   return text(x, y, fits.size, fits.content, style);

@@ -1,7 +1,7 @@
 import type { SaleView } from '../../shared/api/service';
 import type { PrintJob } from './records';
 
-/** A ticket of a known sale. */
+/** Identifies a ticket within a sale. */
 export type TicketName = { readonly event: string; readonly number: number };
 
 export function same(a: TicketName, b: TicketName): boolean {
@@ -30,7 +30,7 @@ export function isVoid(sale: SaleView, ticket: TicketName): boolean {
   return ticketMark(sale, ticket)?.void !== false;
 }
 
-/** The ticket was refunded, or somebody has claimed it after this job did, and has printed it. */
+/** Reports whether a failed job no longer needs this ticket: it was refunded, or a later claim has printed it. */
 export function isSettled(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
   const mark = ticketMark(sale, ticket);
   return mark === null || mark.void || (mark.confirmed && mark.claims > (ticket.copy ?? -1) + 1);

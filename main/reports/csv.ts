@@ -1,21 +1,21 @@
 import { wallClock } from '../../shared/domain/day';
 import { plainMoney } from '../../shared/domain/money';
 
-/** Without it, spreadsheets assume an old local encoding. */
+/** Without a byte order mark, spreadsheets assume a legacy encoding instead of UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
 const LINE_END = '\r\n';
 
-/** Plain text may come from people, so it is made harmless. `at` is a time in ms since 1970. */
+/** A cell: text, a number, an amount in cents, a time in ms since 1970, or an id that must stay text. */
 export type CsvCell = string | number | { readonly cents: number } | { readonly at: number } | { readonly id: string };
 
-/** What a spreadsheet of a language and a place expects. */
+/** The locale settings that a spreadsheet expects. */
 export interface CsvFormat {
   readonly decimalComma: boolean;
   readonly currency: string;
   readonly timeZone: string;
 }
 
-/** Makes a CSV file (RFC 4180) that a spreadsheet opens correctly. Text that it would run as a formula is made harmless. */
+/** Builds a CSV file (RFC 4180) for spreadsheets. Text that a spreadsheet would evaluate as a formula is escaped. */
 export class CsvTable {
   private readonly deps: string[] = [BYTE_ORDER_MARK];
   private count = -1;
@@ -65,7 +65,7 @@ export class CsvTable {
 /** Text that a spreadsheet would turn into a date, for example `6-12` for an age. */
 const DATE = /^\d+\s?[-/.]\s?\d+/;
 
-/** Sale 12.10 is not the number 12.1, and "mar-4" is no date: after a tab, which nobody sees, they stay text. */
+/** Prefixes an invisible tab to an id that a spreadsheet would convert, such as sale 12.10 to the number 12.1, or "mar-4" to a date. */
 function asText(id: string): string {
   return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : harmless(id);
 }

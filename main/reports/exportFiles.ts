@@ -4,7 +4,7 @@ import type { CsvFile } from '../../shared/api/reports';
 import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
 
-/** Most files with the same name. */
+/** The maximum number of files with the same base name. */
 const NAMES_MAX = 1_000;
 
 /** Writes a CSV export. @throws Error with a message for the clerk */

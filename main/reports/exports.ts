@@ -40,7 +40,7 @@ export interface ExportDeps {
   readonly shifts: (before: number | null, limit: number) => readonly ShiftView[];
 }
 
-/** Makes a CSV file for the spreadsheet of a language. Times are local. */
+/** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
 export async function exportCsv(query: ExportQuery, language: Language, deps: ExportDeps): Promise<CsvFile> {
   const table = await buildTable(query, CATALOGUES[language].csv, deps);
   return { name: `${deps.site}-${query.what}.csv`, text: table.text(), rows: table.rows };

@@ -2,7 +2,7 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 /** All time zones change and differ from UTC by multiples of a quarter of an hour. */
 const QUARTER_MS = 15 * MINUTE_MS;
-/** Size of the cache: some years of opening hours. */
+/** The size of the cache, which is enough for several years of opening hours. */
 const REMEMBERED_MAX = 100_000;
 
 /** Finds the start of an hour in a time zone. */

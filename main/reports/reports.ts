@@ -10,7 +10,7 @@ import { exportCsv } from './exports';
 import type { SalesTotals } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
 
-/** Most membership changes on the screen; a site has a handful per season. */
+/** The maximum number of membership changes to list. A site has only a handful per season. */
 const CHANGES_MAX = 100;
 
 export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
@@ -34,7 +34,7 @@ export class Reports {
     return this.deps.salesTotals.report(query);
   }
 
-  /** The column names are in this language. */
+  /** Builds a CSV export in the given language. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
     return exportCsv(query, language, {
       site: this.deps.site,
@@ -50,7 +50,7 @@ export class Reports {
     return this.deps.tickets().shifts.list(before, limit);
   }
 
-  /** Newest first, with details from the log as far as it is available. */
+  /** Returns the membership changes, newest first. The clerk, kiosk and time are null where the archive lacks the entry. */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
     const entries = [...this.deps.tickets().memberships].reverse().slice(0, CHANGES_MAX);
     return Promise.all(

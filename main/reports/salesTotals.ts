@@ -5,7 +5,7 @@ import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { SaleFacts, Tickets } from '../tickets';
 import type { Hours } from './hours';
 
-/** Rows or cells per turn of the event loop: a few milliseconds at first, one once the code is optimized. */
+/** How many rows or cells are processed per turn of the event loop. That takes a few milliseconds at most. */
 const SLICE = 500;
 
 /** Figures for one combination of hour, event, category, kiosk, clerk and payment. */
@@ -74,7 +74,7 @@ export class SalesTotals {
     }
   }
 
-  /** The application was replaced by a snapshot, so row numbers have changed; or a payment was corrected. */
+  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment was corrected. */
   private restart(tickets: Tickets): void {
     this.cells = new Map();
     this.counted = tickets;
@@ -94,7 +94,7 @@ export class SalesTotals {
     this.undone += 1;
     const facts = tickets.sales.facts(undone.sale);
     if (facts === null) return;
-    // Cancelled before anybody had a ticket: as if it had never been sold.
+    // A sale that was cancelled before anybody had a ticket counts as if it had never been made.
     if (undone.status === 'cancelled') this.add(facts, facts, -1);
     else {
       const refunds = tickets.undone.ofSale(undone.sale);
@@ -110,7 +110,8 @@ export class SalesTotals {
   }
 
   /**
-   * @param where time, kiosk and clerk of the sale or the refund
+   * Adds a sale (`side` 1), removes one (-1), or adds a refund ('back').
+   * @param where the time, kiosk and clerk of the sale or the refund
    * @param left the tickets that the customer keeps after a refund
    */
   private add(
@@ -196,7 +197,7 @@ export class SalesTotals {
   }
 }
 
-/** Only these tickets, by their indexes in the sale. */
+/** Reduces the lines of a sale to the tickets whose indexes are wanted. */
 function selectLines(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
   let first = 0;
   const deps = lines.map((line) => {

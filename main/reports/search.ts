@@ -5,7 +5,7 @@ import { saleIdSchema } from '../../shared/commands/fields';
 import type { CodeCheck } from '../../shared/domain/codes';
 import { SaleMatcher, type Tickets } from '../tickets';
 
-/** Rows per turn of the event loop: a millisecond or two. */
+/** How many rows are searched per turn of the event loop. That takes a millisecond or two. */
 const SLICE_ROWS = 5_000;
 const NUMBER = /^\d{1,7}$/;
 
@@ -56,7 +56,7 @@ function named(text: string, tickets: Tickets, readCode: (text: string) => CodeC
   return code.ok && code.secret === tickets.saleSecret(code.sale) ? tickets.sale(code.sale) : null;
 }
 
-/** Whether the text of a search fits a sale that is in no table. */
+/** Reports whether a search text matches an unreported sale, which the indexes of `Tickets` don't know. */
 function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;

@@ -2,15 +2,16 @@ import { stat } from 'node:fs/promises';
 import { fileSize, madeAt, writeDurably } from './files';
 
 /**
- * An anchor tells a file from its copies. It is an empty file beside that file, and is never written again, so its inode number and its
- * times stay the same. The file records them. A copy of both has an anchor that no longer matches the record.
+ * An anchor makes it possible to distinguish a file from a copy of it. The anchor is an empty file next to the real one. It is never
+ * written again, so its inode number and timestamps are stable, and the real file records them. If both files are copied, the new anchor no
+ * longer matches that record.
  */
 
-/** What a file records about where it was written. */
+/** The fields in which a file records where it was written. */
 export interface Origin {
   /** The result of `ensureAnchor`. Files from earlier versions lack it. */
   readonly anchor?: unknown;
-  /** The result of `madeAt`. */
+  /** The result of `birthTime`. */
   readonly made?: unknown;
 }
 

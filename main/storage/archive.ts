@@ -11,14 +11,14 @@ import { asciiJson, encodeLines, lineBytes, scan, writeLine } from './line';
 export const ARCHIVE_FOLDER = 'archive';
 export const SEALED_NAME = /^(\d{12})-(\d{12})\.db$/;
 export const OPEN_NAME = /^(\d{12})-open\.db$/;
-/** A file is closed for good ("sealed") at this many bytes or entries, whichever comes first. */
+/** A file is sealed, that is, closed permanently, when it reaches either of these limits. */
 const FILE_BYTES = 1024 * 1024;
 const FILE_ENTRIES = 4_096;
-/** First size of the buffer that mirrors the open file; it doubles when it is full. */
+/** The initial size of the buffer that mirrors the open file. It doubles whenever it is full. */
 const FIRST_BYTES = 64 * 1024;
 /** Read errors that mean the data are lost. */
 const LOST: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
-/** The files read last stay in memory for the next page. */
+/** How many recently read files are cached in memory. */
 const CACHED_FILES = 2;
 
 interface Sealed {
@@ -68,7 +68,7 @@ class OpenFile {
     this.length = writeLine(this.bytes, this.length, payload, lineBytes(payload));
   }
 
-  /** Entries of slots [from, to]: as many from one end as fit into `bytes`, but at least one. */
+  /** Reads as many entries of slots [from, to] as fit into `bytes`, starting at the given end. It returns at least one. */
   read(from: Slot, to: Slot, bytes: number, end: 'first' | 'last'): readonly AppliedEntry[] {
     const offsetAt = (slot: Slot) => this.starts[slot - this.first] ?? this.length;
     if (end === 'first') while (to > from && offsetAt(to + 1) - offsetAt(from) > bytes) to -= 1;
@@ -78,8 +78,8 @@ class OpenFile {
 }
 
 /**
- * The history: every applied entry, in files of about a mebibyte, with the journal's checksums, read by page. It holds no votes, so
- * a damaged file is set aside and fetched from a peer. Only `sync` waits for the disk. It is not a NeDB datastore, because that
+ * The archive holds every applied entry, in files of about a mebibyte with the same checksummed lines as the journal. It holds no votes, so
+ * a damaged file is simply renamed and fetched again from a peer. Only `sync` waits for the disk. The archive does not use NeDB, which
  * would keep every entry in memory.
  */
 export class Archive {
@@ -96,6 +96,7 @@ export class Archive {
     this.folder = path.join(data, ARCHIVE_FOLDER);
   }
 
+  /** Opens or creates the archive in a data folder, and seals a file that an earlier run left open. @throws the system's error */
   static async open(data: string): Promise<Archive> {
     const archive = new Archive(data);
     await mkdir(archive.folder, { recursive: true, mode: FOLDER_MODE });
@@ -129,9 +130,9 @@ export class Archive {
   }
 
   /**
-   * Adds entries in order. There may be a gap where a snapshot replaced the log. After a restart, entries that are already here
-   * come again.
-   * @throws StorageError if they differ from those here
+   * Appends entries in slot order. There may be a gap where a snapshot replaced the log. Entries that are applied again after a restart are
+   * skipped.
+   * @throws StorageError if those differ from the archived ones, or if the write fails
    */
   async append(entries: readonly AppliedEntry[]): Promise<void> {
     try {
@@ -147,7 +148,7 @@ export class Archive {
     await syncFolder(this.folder);
   }
 
-  /** Entries from a slot on, without a gap: about `bytes` of them, at least one if the slot is here. */
+  /** Reads about `bytes` of consecutive entries, starting at slot `from`. It returns at least one if the archive has that slot. */
   async read(from: Slot, bytes: number): Promise<readonly AppliedEntry[]> {
     const { current } = this;
     if (current !== null && from >= current.first) return from > current.last ? [] : current.read(from, current.last, bytes, 'first');
@@ -157,7 +158,7 @@ export class Archive {
     return entries === null ? [] : cut(entries.slice(from - file.first), bytes);
   }
 
-  /** Like `read`, but entries that end with a slot. */
+  /** Like `read`, but returns the entries that end at slot `to`. */
   async readBack(to: Slot, bytes: number): Promise<readonly AppliedEntry[]> {
     const { current } = this;
     if (current !== null && to >= current.first) return current.read(current.first, Math.min(to, current.last), bytes, 'last');
@@ -168,8 +169,9 @@ export class Archive {
   }
 
   /**
-   * Inserts consecutive entries that end right below those here. The caller has checked them. Must not overlap with `append`. Only
-   * the entries above the newest one that is already here are inserted; the caller asks for lower ones next.
+   * Fills a gap with consecutive entries that the caller has verified. If the archive already has one of them, only the later ones are
+   * inserted, and the caller requests the earlier ones next. It must not run concurrently with `append`.
+   * @throws StorageError if the write fails
    */
   async insert(given: readonly AppliedEntry[]): Promise<void> {
     const files = [...this.sealed, ...(this.current === null ? [] : [this.current])];
@@ -230,11 +232,11 @@ export class Archive {
     this.current = null;
     this.spare = current.bytes;
     this.sealed.push(file);
-    // Close it last: a snapshot that is being saved may sync it until now.
+    // Close the file last, because a snapshot that is being saved may still be syncing it.
     await current.handle.close();
   }
 
-  /** Seals a file that an earlier run left open, as far as its lines are complete. The journal has the rest. */
+  /** Seals the complete lines of a file that an earlier run left open. The journal has the remaining entries. */
   private async sealLeft(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
@@ -243,7 +245,7 @@ export class Archive {
     await rm(file, { force: true });
   }
 
-  /** Returns null if the file is damaged. It is then set aside, and a peer fills the gap. */
+  /** Reads a sealed file. If it is damaged, it is renamed and null is returned. A peer then fills the gap. */
   private async readSealed(file: Sealed): Promise<readonly AppliedEntry[] | null> {
     const name = path.join(this.folder, sealedName(file));
     const cached = this.cache.get(name);
@@ -289,7 +291,7 @@ function unlessGone(error: NodeJS.ErrnoException): void {
   if (error.code !== 'ENOENT') throw error;
 }
 
-/** Asynchronous: if the disk hangs, so do writes to the page cache after some seconds. */
+/** Writes asynchronously, because when a disk hangs, even writes to the page cache block after a few seconds. */
 async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
   for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at, bytes.length - at, null)).bytesWritten;
 }

@@ -6,13 +6,13 @@ import { ARCHIVE_FOLDER, OPEN_NAME, SEALED_NAME } from './archive';
 import { readWhole } from './files';
 import { scan } from './line';
 
-/** How reading the history ended. */
+/** Why `readArchive` stopped. */
 export type ArchiveEnd =
   /** Everything was read. */
   | { readonly kind: 'end' }
   /** Slots up to `last` are missing; later ones exist. */
   | { readonly kind: 'gap'; readonly last: Slot }
-  /** The file lacks entries that its name promises, or has changed lines. `slot` is the first that is missing. */
+  /** A file has a corrupt line, or fewer entries than its name says. `slot` is the first missing slot. */
   | { readonly kind: 'damaged'; readonly file: string; readonly slot: Slot };
 
 interface ArchiveFile {
@@ -23,9 +23,10 @@ interface ArchiveFile {
 }
 
 /**
- * Reads the history of a data folder from slot 1 on, and changes nothing, so the kiosk may be running. A file that is renamed
- * meanwhile is found again. Entries appended after the newest file was read are left out.
- * @returns how it ended
+ * Reads the archive of a data folder from slot 1. It changes nothing, so the kiosk may be running: a file that is renamed meanwhile is
+ * found again, and entries appended after the newest file was read are left out.
+ * @returns the reason why it stopped
+ * @throws the system's error
  */
 export async function* readArchive(data: string): AsyncGenerator<AppliedEntry, ArchiveEnd> {
   const folder = path.join(data, ARCHIVE_FOLDER);

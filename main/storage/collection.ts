@@ -19,8 +19,8 @@ export interface CollectionOptions<T> {
 }
 
 /**
- * Values by id in a `DataFile`, for data whose loss must not stop the kiosk. Calls run one after another. A change resolves once it is
- * durable. Otherwise it rejects with the system's error and is undone, and the next change tries the disk again.
+ * A key-value store in a `DataFile`, for data whose loss must not stop the kiosk. Calls are serialized. A change resolves once it is
+ * durable. If it fails, it is rolled back and rejects with the system's error, and the next change tries the disk again.
  */
 export class Collection<T> {
   private data: DataFile | null = null;

@@ -7,15 +7,15 @@ import { ioError, StorageError } from './errors';
 import { FILE_MODE, FOLDER_MODE, fileSize, retryWhileBusy, syncFile, writeDurably } from './files';
 import { asciiJson, encodeLine, intactPayload, lineBytes } from './line';
 
-/** Plain JSON. NeDB drops a document whose `_id` is 0 or empty. */
+/** A plain JSON document. The `_id` must not be 0 or empty, because NeDB drops such documents. */
 export interface Document {
   readonly _id: number | string;
   readonly [field: string]: unknown;
 }
 
 /**
- * A document as NeDB holds it. Nothing is looked up but the id, and NeDB would copy and check every nested object several times in each
- * write. The hooks convert between this and a line of the file, which holds the document itself.
+ * A document as NeDB holds it in memory. The body is one string, because only the id is ever queried, and NeDB would otherwise copy and
+ * validate every nested object several times per write. The serialization hooks convert between this form and a line of the file.
  */
 interface Entry {
   readonly _id: Document['_id'];
@@ -90,7 +90,7 @@ export class DataFile {
     const { file } = this;
     await this.handle?.close();
     this.handle = null;
-    // NeDB would take an unfinished rewrite for the data if it could not find the file.
+    // If the file is missing, NeDB would load an unfinished rewrite as if it were the data.
     await rm(`${file}~`, { force: true });
     const before = (await fileSize(file)) === null ? null : await readFile(file);
     // NeDB syncs the file too, but loses the code of an error.
@@ -111,7 +111,7 @@ export class DataFile {
       // This is how NeDB reports that an fsync of its rewrite has failed.
       throw error instanceof TypeError ? new Error('fsync failed', { cause: error }) : error;
     });
-    // After any error in looking a file up, NeDB takes it for missing and empties it.
+    // NeDB treats any error in looking up a file as "not found", and then empties the file. Restore it.
     if (before?.length && linesRead === 0) {
       await writeDurably(file, before);
       throw new Error('the file could not be looked up');
@@ -119,7 +119,7 @@ export class DataFile {
     this.inode = (await stat(file)).ino;
   }
 
-  /** Makes the line for an entry or for NeDB's mark of a removal. Outside of `insert`, each line is a group of its own. */
+  /** Encodes an entry or a NeDB tombstone as a line. Except during `insert`, each line is its own append group. */
   private encode(serialized: string): string {
     const payload = (JSON.parse(serialized) as Partial<Entry>).json ?? asciiJson(serialized);
     const remaining = Math.max(this.groupEnd - this.bytes, lineBytes(payload));

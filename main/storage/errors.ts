@@ -1,9 +1,9 @@
 import { AppError, type FileWork, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 
-/** Why a data folder can't be used (any longer). */
+/** The reasons why a data folder can't be used. */
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
 
-/** A storage fault, in one sentence that a clerk can read out on the phone, with one remedy. */
+/** A storage failure. Its message is one sentence that a clerk can read out on the phone, and names one remedy. */
 export class StorageError extends AppError {
   override readonly name = 'StorageError';
 
@@ -15,7 +15,7 @@ export class StorageError extends AppError {
   }
 }
 
-/** The file is intact, and this program does not understand it: a newer one wrote it. Its votes count, so it must not be set aside. */
+/** Returns the error for an intact file that a newer version wrote. Its votes still count, so it must not be quarantined. */
 export function newer(file: string): StorageError {
   return new StorageError('newer', localized('data_newer', file));
 }

@@ -24,7 +24,7 @@ export async function fileSize(file: string): Promise<number | null> {
   }
 }
 
-/** Reads a whole file into a buffer of its own. */
+/** Reads a whole file into a buffer that shares no memory with Node's buffer pool. @throws the system's error */
 export async function readWhole(file: string): Promise<Buffer> {
   const handle = await open(file, 'r');
   try {
@@ -62,21 +62,21 @@ export async function syncFolder(folder: string): Promise<void> {
 }
 
 /**
- * Returns the birth time of a file in the form by which versions without anchors (`anchor.ts`) recognize a copy. It is still recorded,
- * so that a kiosk can go back to such a version.
+ * Returns the birth time of a file in the form that versions without anchors (see `anchor.ts`) use to detect a copy. It is still recorded
+ * so that a kiosk can be downgraded to such a version.
  */
 export async function madeAt(file: string | FileHandle): Promise<string> {
   if (process.platform === 'win32') return 'unknown';
   return String((await (typeof file === 'string' ? stat(file, { bigint: true }) : file.stat({ bigint: true }))).birthtimeNs);
 }
 
-/** Text (written as UTF-8), bytes, a stream, or a function from the new file's `madeAt` to its text. */
+/** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that makes the text from its `birthTime`. */
 export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
 
 /** When each write in flight began, by the monotonic clock. */
 const writesInFlight = new Map<string, number>();
 
-/** Lets `findStalledWrite` see a write until it has ended. */
+/** Registers a write for `findStalledWrite` until it settles. */
 export function watchWrite<T>(file: string, write: Promise<T>): Promise<T> {
   writesInFlight.set(file, performance.now());
   return write.finally(() => writesInFlight.delete(file));
@@ -104,7 +104,7 @@ async function replaceFile(file: string, contents: Contents, mode: number): Prom
     for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);
     await handle.sync();
   };
-  // A leftover may be a link, or readable by others.
+  // Remove a leftover temporary file first, because it may be a symbolic link or readable by others.
   await rm(temporary, { force: true });
   try {
     await withHandle(temporary, 'wx', fill, mode);
@@ -144,14 +144,17 @@ export async function retryWhileBusy<T>(action: () => Promise<T>): Promise<T> {
   return action();
 }
 
-/** Makes a name durable. Network shares that can't sync a folder may still take a backup; the store itself insists on `syncFolder`. */
+/**
+ * Makes a file's directory entry durable. It ignores file systems that can't sync a folder, so that a backup can go to a network share. The
+ * store itself calls `syncFolder`, which does not.
+ */
 async function syncName(file: string): Promise<void> {
   await syncFolder(path.dirname(file)).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EINVAL') throw error;
   });
 }
 
-/** Truncates a file, after saving a copy of it. Returns the copy's name. */
+/** Saves a copy of a file's contents, truncates the file to `bytes`, and returns the path of the copy. @throws the system's error */
 export async function cutAside(file: string, bytes: number, contents: Buffer): Promise<string> {
   const mark = createHash('sha256').update(contents).digest('hex').slice(0, 12);
   const copy = `${file}.torn-${mark}`;
@@ -171,7 +174,7 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
   for (let at = path.resolve(folder); at !== path.dirname(at) && !(await isFolder(at)); at = path.dirname(at)) missing.unshift(at);
   for (const next of missing) {
     await mkdir(next, mode === undefined ? {} : { mode }).catch(async (error: NodeJS.ErrnoException) => {
-      // Another process may have made it. Or it is a file.
+      // Either another process has just created the folder, or the path is a file.
       if (error.code !== 'EEXIST' || !(await isFolder(next))) throw error;
     });
     await syncName(next);

@@ -22,8 +22,8 @@ export async function ignoreInGit(folder: string, patterns: readonly string[]): 
 }
 
 /**
- * Ignores a whole folder if it holds only the program's own files. Otherwise it ignores just those.
- * @param own their names; a `*` at the end stands for any rest
+ * Makes git ignore a whole folder if it holds only this program's files, and otherwise only those files.
+ * @param own the names of those files; a trailing `*` is a wildcard
  */
 export async function ignoreFolderInGit(folder: string, own: readonly string[]): Promise<void> {
   const isOwn = (name: string) =>
@@ -31,7 +31,7 @@ export async function ignoreFolderInGit(folder: string, own: readonly string[]):
   await ignoreInGit(folder, (await readdir(folder)).every(isOwn) ? ['*'] : own);
 }
 
-/** Ignores one file in a folder of the user's. Outside a repository, such as on a USB stick, it leaves the folder alone. */
+/** Makes git ignore one file in a user's folder. Outside a repository, such as on a USB stick, it does nothing. */
 export async function ignoreFileInGit(file: string): Promise<void> {
   const name = path.basename(file).replace(/[\\*?[ ]/g, '\\$&');
   if (await isInRepository(path.resolve(file, '..'))) await ignoreInGit(path.dirname(file), [name, `${name}${UNFINISHED}`]);

@@ -8,33 +8,33 @@ import { createDurably, FILE_MODE, FOLDER_MODE, fileSize, madeAt, makeFolder } f
 const DIGITS = 16;
 
 export interface MarkReading {
-  /** Number of the newest journal record; 0 if the witness knows nothing. */
+  /** The number of the newest journal record, or 0 if there is no mark. */
   readonly last: number;
-  /** The witness file itself is not a copy, as after a whole home folder was restored. */
+  /** False if the mark's file is itself a copy, for example after a whole home folder was restored. */
   readonly original: boolean;
 }
 
 /**
- * Records outside the data folder how far its journal has got. A journal that ends earlier was restored from an old copy and lacks
- * votes. The file is never synced: after a power cut it may be behind, and the check misses more.
+ * Stores the number of the newest journal record outside the data folder. A journal that ends before this mark was restored from an old
+ * copy and lacks votes. The file is never synced, so after a power cut the mark may be too low, which only weakens the check.
  */
 export class HighWaterMark {
-  /** The newest record that is still to be noted; 0 for none. */
+  /** The newest record number that has not been written yet, or 0 if there is none. */
   private next = 0;
   private writing: Promise<void> | null = null;
 
   private constructor(private handle: FileHandle | null) {}
 
-  /** What the witness knows of a data folder. */
+  /** Reads the mark of an incarnation. `folder` holds the marks, and `data` is the data folder. */
   static async read(folder: string, data: string, incarnation: Incarnation): Promise<MarkReading> {
     const all = await Promise.all(markFiles(folder, data, incarnation).map(readFrom));
     return all.reduce((best, other) => (other.last > best.last ? other : best));
   }
 
   /**
-   * If the file can't be written, the kiosk runs without it: this is one check of several.
-   * @param folder the folder of all witness files; created if missing
-   * @param last number of the newest journal record
+   * Opens the mark for writing. If that fails, the kiosk runs without it, because this is only one of several checks.
+   * @param folder the folder of all marks, which is created if it is missing
+   * @param last the number of the newest journal record
    */
   static async open(folder: string, data: string, incarnation: Incarnation, last: number): Promise<HighWaterMark> {
     for (const file of markFiles(folder, data, incarnation)) {
@@ -44,7 +44,7 @@ export class HighWaterMark {
     return new HighWaterMark(null);
   }
 
-  /** The journal record with this number is durable. Nobody waits for the note, because this disk may hang too. */
+  /** Raises the mark to a durable journal record. It does not wait for the write, because the mark's disk may hang too. */
   note(last: number): void {
     this.next = last;
     this.writing ??= this.writeNotes();
@@ -71,7 +71,7 @@ export class HighWaterMark {
   }
 }
 
-/** Notes that this machine holds sales of a site, whichever of its kiosks it is: without their data the site is not to be opened anew. */
+/** Records that a kiosk on this machine has stored sales of a site, so that the site is not bootstrapped again if its data are lost. */
 export async function noteSales(folder: string, data: string, uid: string): Promise<void> {
   for (const file of markFiles(folder, data, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
@@ -94,7 +94,7 @@ function salesMarkName(uid: string): string {
   return `sales-${uid}`;
 }
 
-/** The second file is for a user without a writable home folder. */
+/** Returns the two possible paths of a mark. The second is the fallback for a user without a writable home folder. */
 export function markFiles(folder: string, data: string, name: string): readonly string[] {
   return [path.join(folder, name), path.join(path.dirname(path.resolve(data)), 'witnesses', name)];
 }

@@ -38,7 +38,7 @@ const headSchema = z.strictObject({
   snapshot: z.int().min(0),
   /** Segments with lower numbers hold nothing that the snapshot lacks. */
   first: z.int().min(1),
-  /** The earlier data of this kiosk were lost or set aside: it founds no site. */
+  /** True if this kiosk's earlier data were lost or quarantined, in which case it must not bootstrap a site. */
   rejoins: z.boolean(),
 });
 export type Head = z.infer<typeof headSchema>;
@@ -66,7 +66,7 @@ export class Summary {
   }
 }
 
-/** What decides when a segment can be deleted. */
+/** What the store needs to know to decide when a segment can be deleted. */
 export interface SegmentInfo {
   readonly number: number;
   /** Highest slot of its entries. */
@@ -92,6 +92,11 @@ export class JournalReader {
     readonly notes: string[],
   ) {}
 
+  /**
+   * Loads one segment, and truncates a torn write at the end of the last one.
+   * @param marked whether the data folder has a marker, which proves that it had a journal
+   * @throws StorageError if the segment is damaged, has a newer format, or belongs to another kiosk or site
+   */
   async read(number: number, last: boolean, marked: boolean): Promise<void> {
     const file = segmentFile(this.owner.folder, number);
     const bytes = await readFile(file);
@@ -182,7 +187,7 @@ export function recordSlot(record: JournalRecord): Slot {
   return record.t === 'accept' || record.t === 'learn' ? record.slot : 0;
 }
 
-/** @throws StorageError if the folder belongs to another kiosk or site */
+/** Checks that a data folder belongs to this kiosk and site. @throws StorageError if it does not */
 export function refuseForeign(options: JournalOwner, kiosk: number, uid: string): void {
   if (kiosk !== options.kiosk) {
     throw new StorageError(

@@ -31,12 +31,12 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 }
 
 /**
- * The ledger in the data folder, and the count of its records outside of it. A kiosk that is cut off has no peer to notice that its folder
- * was put back from a copy; only the counter does. Both files are made with the first record.
+ * The ledger in the data folder, together with a counter of its records that is stored outside that folder. An offline kiosk has no peer
+ * that could notice that its folder was restored from a copy, so the counter has to. Both files are created with the first record.
  */
 export class LedgerFile {
   private readonly file: string;
-  /** The places where the counter may be, and the one where it is. */
+  /** The paths at which the counter may be stored. `counter` is the one in use. */
   private readonly places: readonly string[];
   private counter: string | null = null;
   private data: DataFile | null = null;
@@ -48,8 +48,8 @@ export class LedgerFile {
   }
 
   /**
-   * Reads what earlier runs wrote, and makes sure that all of it is durable and counted.
-   * @param notes gets a sentence if the reserve is lost
+   * Reads the records of earlier runs, and makes sure that all of them are durable and counted.
+   * @param notes receives a message if the reserve is lost
    * @throws StorageError `damaged` if the whole data folder can't be trusted
    */
   async load(folder: Pick<FoundLedger, 'original' | 'journalIsCurrent'>, notes: string[]): Promise<readonly LedgerRecord[]> {
@@ -74,7 +74,7 @@ export class LedgerFile {
     return records;
   }
 
-  /** Resolves once the records are durable, and then their count. Calls must not overlap. */
+  /** Makes the records durable, and then the counter. Calls must not overlap. @throws StorageError or the system's error */
   append(records: readonly LedgerRecord[]): Promise<void> {
     this.appending = this.write(records);
     return this.appending;
@@ -102,7 +102,10 @@ export class LedgerFile {
     return this.counter;
   }
 
-  /** Null if there is none. @throws the system's error if one is expected and can't be read: that may pass, and is no damage */
+  /**
+   * Returns the counter, or null if there is none.
+   * @throws the system's error if a counter is expected and can't be read. That may be temporary, so it does not count as damage
+   */
   private async readCounter(expected: boolean): Promise<number | null> {
     let highest: number | null = null;
     const errors: NodeJS.ErrnoException[] = [];

@@ -28,18 +28,18 @@ export function lineBytes(payload: string): number {
 
 const NOT_ASCII = /[\u007f-\uffff]/;
 
-/** The same JSON in ASCII. */
+/** Escapes all characters beyond ASCII in a JSON text. */
 export function asciiJson(json: string): string {
   if (!NOT_ASCII.test(json)) return json;
   return json.replace(/[\u007f-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** The line of a payload (without its newline). @param remaining bytes from here to the end of the append group */
+/** Encodes a payload as a line without its newline. `remaining` is the number of bytes from its start to the end of its append group. */
 export function encodeLine(payload: string, remaining: number): string {
   return encodeHeader(payload, remaining) + payload;
 }
 
-/** Writes the line of a payload, newline included, and returns where it ends. @param remaining bytes from here to the end of the append group */
+/** Writes a payload's line and newline at offset `at`, and returns the offset of its end. `remaining` is as in `encodeLine`. */
 export function writeLine(bytes: Buffer, at: number, payload: string, remaining: number): number {
   bytes.write(encodeHeader(payload, remaining), at, 'latin1');
   bytes.write(payload, at + HEADER_BYTES, 'latin1');
@@ -96,9 +96,9 @@ export interface Scan {
 }
 
 /**
- * Reads a segment's bytes. `torn` means only what a crash or power cut can do to the last append group: the file ends before the
- * announced length, or whole sectors read as zeros. A last line that lacks only its newline is kept. Anything else is damage, and
- * the damaged record may have been a vote.
+ * Parses the lines of a file up to the first fault. The tail is `torn` only if a crash or power cut during the last append group can
+ * explain the fault: the file ends before the announced length, or whole sectors read as zeros. A last line that lacks only its newline is
+ * kept. Any other fault is `damaged`, and the lost record may have been a vote.
  */
 export function scan(bytes: Buffer): Scan {
   const payloads: string[] = [];
@@ -137,7 +137,7 @@ function isHeaderPrefix(rest: Buffer): boolean {
   return /^[0-9a-f]*$/.test(rest.toString('latin1').slice(0, 4 * FIELD)) && rest.length < HEADER_BYTES;
 }
 
-/** Whether [from, to) touches a sector that reads as zeros, from `from` on or as a whole. */
+/** Reports whether the range [from, to) overlaps a sector that reads as zeros. Bytes before `from` are not considered. */
 function hasNulSector(bytes: Buffer, from: number, to: number): boolean {
   for (let sector = from - (from % SECTOR_BYTES); sector < to; sector += SECTOR_BYTES) {
     const start = Math.max(sector, from);
@@ -147,7 +147,7 @@ function hasNulSector(bytes: Buffer, from: number, to: number): boolean {
   return endsInZeros(bytes, from, to);
 }
 
-/** Whether the file is zeros from somewhere in [from, to) on: an earlier write had filled a part of the sector. */
+/** Reports whether the file has only zeros from some offset in [from, to) on. This happens if an earlier write filled part of a sector. */
 function endsInZeros(bytes: Buffer, from: number, to: number): boolean {
   const firstZero = bytes.indexOf(NUL, from);
   return firstZero !== -1 && firstZero < to && isZero(bytes, firstZero, bytes.length);

@@ -6,14 +6,16 @@ import type { Incarnation } from '../../shared/ballot';
 import { StorageError } from './errors';
 
 export interface Lock {
-  /** One process per journal, too: a copy of its folder would vote a second time. @throws StorageError if another one uses it */
+  /** Also locks an incarnation, so that a copy of the folder can't vote a second time. @throws StorageError if it is already locked */
   add(incarnation: Incarnation): Promise<void>;
   release(): Promise<void>;
 }
 
 /**
- * Allows one process per data folder. The lock ends with its process: a socket in Linux's abstract namespace, a named pipe on
- * Windows, elsewhere a socket file, which is tested because a killed process leaves it behind.
+ * Locks a data folder for this process. The lock is a listening socket, so it is released when the process dies. On Linux it is in the
+ * abstract namespace, and on Windows it is a named pipe. Elsewhere it is a socket file, which is probed first because a killed process
+ * leaves it behind.
+ * @throws StorageError `locked` if another process holds the lock
  */
 export async function lockFolder(folder: string): Promise<Lock> {
   const servers = [await listen(await realpath(folder), `the data folder ${folder}`)];

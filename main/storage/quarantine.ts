@@ -6,7 +6,7 @@ import { GITIGNORE } from './gitignore';
 /** A file that says why the data beside it must not be used again. */
 export const RETIRED = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
-/** Not data of the site: data set aside earlier, the address for local clients, log files. */
+/** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
 const STAYS = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
 /** Durably marks the data in the folder as not to be used again. */
@@ -28,8 +28,9 @@ export async function retirement(folder: string): Promise<string | null> {
 }
 
 /**
- * Moves all data but the mark into a subfolder, for inspection, and returns its path. A crash meanwhile is harmless: the mark stays
- * until there is a new journal.
+ * Moves all data except the RETIRED file into a new subfolder for inspection, and returns its path. A crash in between is harmless, because
+ * that file stays until there is a new journal.
+ * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
   const names = (await readdir(folder)).filter((name) => name !== RETIRED && !STAYS.has(name) && !name.endsWith('.sock'));

@@ -1,7 +1,4 @@
-import { randomBytes } from 'node:crypto';
-import { chmod, readdir, readFile, rm } from 'node:fs/promises';
-import path from 'node:path';
-import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { ZERO_BALLOT, compareBallots, type Ballot, type Incarnation, type Slot } from '../../shared/ballot';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
@@ -10,33 +7,25 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn } from '../log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
-import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
-import { ioError, StorageError } from './errors';
+import { appendToLog, openLog, type DataFile, type Document } from './dataFile';
+import { StorageError, ioError } from './errors';
 import { FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
-import { HighWaterMark, hadSales, type MarkReading, noteSales } from './highWaterMark';
-import {
-  type Head,
-  JOURNAL_VERSION,
-  type JournalOwner,
-  JournalReader,
-  recordSlot,
-  refuseForeign,
-  SEGMENT_NAME,
-  type SegmentInfo,
-  Summary,
-  segmentFile,
-} from './journal';
+import { HighWaterMark, hadSales, noteSales, type MarkReading } from './highWaterMark';
+import { JOURNAL_VERSION, JournalReader, SEGMENT_NAME, Summary, recordSlot, refuseForeign, segmentFile, type Head, type JournalOwner, type SegmentInfo } from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
-import { type Lock, lockFolder } from './lock';
-import { quarantine, RETIRED, retire, retirement } from './quarantine';
+import { lockFolder, type Lock } from './lock';
+import { RETIRED, quarantine, retire, retirement } from './quarantine';
 import { SnapshotFolder } from './snapshots';
+import { randomBytes } from 'node:crypto';
+import { chmod, readFile, readdir, rm } from 'node:fs/promises';
+import path from 'node:path';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS = 5_000;
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 const MARKER = 'journal.exists';
-/** What a kiosk keeps in its data folder. */
+/** The names that a kiosk creates in its data folder. */
 const CONTENTS =
   'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* window.json actions.json fences.json'.split(
     ' ',
@@ -46,9 +35,9 @@ const INCARNATION_BYTES = 8;
 const APPLIED_BYTES = 512 * 1024;
 
 export interface StoreOptions extends JournalOwner {
-  /** The operator's wish: set the data aside and begin a new incarnation, which founds no site. */
+  /** If true, the data are quarantined and the kiosk begins a new incarnation, as `--rejoin` requests. */
   readonly rejoin?: boolean;
-  /** Folder for witness files. It must not be backed up and restored together with the data folder. */
+  /** The folder for high-water marks. It must not be backed up and restored together with the data folder. */
   readonly marksFolder: string;
 }
 
@@ -73,10 +62,10 @@ interface Opened {
 
 /** One kiosk's data folder: journal, snapshots, archive and ledger. */
 export class Store {
-  /** What was repaired while opening, in words. */
+  /** Messages that describe what was repaired when the folder was opened. */
   readonly notes: readonly string[];
   readonly incarnation: Incarnation;
-  /** Earlier data of this kiosk were lost or set aside: it joins a site and founds none. */
+  /** True if this kiosk's earlier data were lost or quarantined. It may then join a site, but not bootstrap one. */
   readonly rejoins: boolean;
   readonly archive: Archive;
   private persisted: PersistedState | null;
@@ -112,7 +101,7 @@ export class Store {
     this.snapshotSlot = opened.snapshot?.slot ?? 0;
   }
 
-  /** What earlier runs left. Can be taken once; the memory is freed afterwards. */
+  /** Returns the state that earlier runs persisted, and drops the store's reference to it. @throws InvariantError on a second call */
   takeState(): PersistedState {
     const { persisted } = this;
     invariant(persisted !== null, 'the journal is handed out twice');
@@ -120,14 +109,14 @@ export class Store {
     return persisted;
   }
 
-  /** The first failure. It ended this store. */
+  /** The first write error, or null. After one, every write is rejected. */
   get fault(): StorageError | null {
     return this.failed;
   }
 
   /**
-   * Appends one group; resolves once it is durable. The first failure is final: after a failed fsync the kernel may report the same
-   * data as written ("fsyncgate"), so nothing is retried. Calls must not overlap.
+   * Appends records to the journal as one group, and resolves once they are durable. Calls must not overlap.
+   * @throws StorageError. It is never retried, because after a failed fsync the kernel may report the same data as written ("fsyncgate")
    */
   async append(records: readonly JournalRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
@@ -146,7 +135,7 @@ export class Store {
     }
   }
 
-  /** Appends to the ledger; resolves once the records are durable and counted. Calls must not overlap. */
+  /** Appends to the ledger, and resolves once the records are durable and counted. Calls must not overlap. @throws StorageError */
   async record(records: readonly LedgerRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
@@ -157,7 +146,7 @@ export class Store {
     }
   }
 
-  /** Resolves once the snapshot is durable, and the archive up to its slot too. Calls must not overlap. */
+  /** Resolves once the snapshot, and the archive up to its slot, are durable. Calls must not overlap. @throws StorageError */
   async saveSnapshot(snapshot: Snapshot): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
@@ -171,9 +160,9 @@ export class Store {
   }
 
   /**
-   * Deletes the segments that hold nothing above the newest snapshot. First, records that are still needed go into a new segment,
-   * which is synced with its name. Must not overlap with `append`.
-   * @param records the records to repeat
+   * Deletes the segments that hold nothing newer than the latest snapshot. It must not run concurrently with `append`.
+   * @param records records that are still needed. They are made durable in a new segment before anything is deleted
+   * @throws StorageError
    */
   async checkpoint(records: readonly JournalRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
@@ -213,7 +202,7 @@ export class Store {
     }
   }
 
-  /** Begins a new segment. @param first the lowest segment that is still needed: all, unless there is a new snapshot */
+  /** Starts a new segment. `first` is the number of the oldest segment that is still needed. */
   private async rotate(first = this.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
     const number = this.segments.at(-1)!.number + 1;
     const head: Head = {
@@ -238,7 +227,7 @@ export class Store {
     await old.close();
   }
 
-  /** Marks the data as unusable: the next start sets them aside and joins the site again. */
+  /** Marks the data as unusable, so that the next start quarantines them and rejoins the site. @throws StorageError */
   async retire(reason: string): Promise<void> {
     const { folder } = this.options;
     await retire(folder, reason).catch((error: Error) => {
@@ -275,7 +264,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const notes: string[] = [];
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
-    // An initial member must remain one, or the site never opens.
+    // If the site is not bootstrapped yet, this kiosk must still be able to take part, or the site would never open.
     mayBootstrap = !(await knowsLog(options));
     await retire(folder, 'the operator asked for it');
   }
@@ -284,14 +273,14 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   try {
     return await restore(options, lock, notes);
   } catch (error) {
-    // The damaged data may have held a vote. Set them aside and join again as a new incarnation.
+    // The damaged data may have held a vote, so quarantine them and rejoin as a new incarnation.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
     await retire(folder, error.message);
     return rejoin(options, lock, error.message);
   }
 }
 
-/** Whether the site was open, as far as these data tell. */
+/** Reports whether the journal knows of a chosen entry. An unreadable journal is assumed to. */
 async function knowsLog(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
@@ -339,7 +328,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   if ((snapshot?.slot ?? 0) < head.snapshot)
     throw new StorageError('damaged', `the snapshot of slot ${head.snapshot}, on which the journal in ${folder} stands, is gone`);
   const { records, summary, lastId, segments, promisedBefore } = reader;
-  // Before the witness is read: what another process writes there would come too late.
+  // Take the lock before reading the high-water mark, so that no other process can raise it afterwards.
   await lock.add(head.incarnation);
   const marked = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
   refuseCopy(options, owner, marked, lastId);
@@ -372,10 +361,10 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
 }
 
 /**
- * Entries that the history has and the journal does not know to be chosen. Every applied entry was chosen. The history is written
- * at once, while the journal may wait for a slow disk.
- * @param chosen the highest slot that the journal and the snapshot know to be chosen
- * @throws StorageError if the history and the journal contradict each other
+ * Returns `learn` records for the archived entries that the journal does not know to be chosen. The archive can be ahead because it is
+ * written immediately, while the journal may be waiting for a slow disk. Every archived entry was applied, and hence chosen.
+ * @param chosen the commit index according to the journal and the snapshot
+ * @throws StorageError if the archive and the journal contradict each other
  */
 async function appliedBeyond(records: readonly JournalRecord[], archive: Archive, chosen: Slot): Promise<readonly JournalRecord[]> {
   const applied: JournalRecord[] = [];
@@ -441,7 +430,7 @@ async function begin(
   });
 }
 
-/** Sets the data aside and begins a new incarnation. If the site is open, it does not vote until it is readmitted. */
+/** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */
 async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
   const aside = await quarantine(options.folder);
   const store = await begin(options, lock, {
@@ -465,14 +454,14 @@ interface Marker {
   readonly hasAnchor: boolean;
 }
 
-/** Writes the marker, which tells lost data from a new folder. Its anchor tells the folder from a copy. */
+/** Writes the marker, which distinguishes a folder that has lost its journal from a new one. The marker's anchor detects copies. */
 async function mark({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER);
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (made) => `${JSON.stringify({ kiosk, uid, incarnation, made, anchor })}\n`);
 }
 
-/** Null for a new folder. @throws StorageError if another kiosk or site uses the folder */
+/** Reads the marker, or returns null for a new folder. @throws StorageError if it is damaged or belongs to another kiosk or site */
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
   if ((await fileSize(file)) === null) return null;
@@ -488,7 +477,7 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
 }
 
 /**
- * Refuses an outdated copy of the data folder. A copy that has every record known to the witness is fine: the folder was moved to
+ * Rejects an outdated copy of the data folder. A copy that reaches the high-water mark is accepted, so that the folder can be moved to
  * another disk.
  * @throws StorageError if votes may be missing
  */

@@ -2,25 +2,25 @@ import type { Admission } from '../../shared/api/responses';
 import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 
-/** A ticket: the row of its sale, and its index in the sale, from 0. */
+/** Identifies a ticket by the row of its sale and its zero-based index in that sale. */
 export interface Key {
   readonly sale: number;
   readonly place: number;
 }
 
-/** in: somebody is inside with the ticket. out: that person has left, and may come back. */
+/** Whether the holder of a ticket is inside, or has left and may re-enter. */
 type Standing = 'in' | 'out';
 
-/** The last time that somebody was admitted with a ticket. */
+/** The most recent admission with a ticket. */
 export interface LastAdmission {
   readonly row: number;
   readonly standing: Standing;
-  /** The person had been inside before. */
+  /** True if this was a re-entry. */
   readonly again: boolean;
   readonly admission: Admission;
 }
 
-/** Who was admitted with which ticket, in log order. */
+/** The table of admissions at the gates, in log order. */
 export class Admissions {
   private readonly index = new RequestIndex();
   private readonly writer = new RowWriter();
@@ -39,7 +39,7 @@ export class Admissions {
     this.write(key, { standing: 'in', again: before !== null, admission });
   }
 
-  /** Gives a ticket another key. Does nothing if nobody was admitted with it. */
+  /** Moves the last admission of a ticket to another key. Does nothing if the ticket has no admission. */
   move(from: Key, to: Key): void {
     const last = this.find(from);
     if (last === null) return;
@@ -55,7 +55,7 @@ export class Admissions {
     this.index.addBytes(view, start, KEY_BYTES, row);
   }
 
-  /** Null if nobody was admitted with the ticket, or that was undone. */
+  /** Returns the last admission of a ticket, or null if there was none or it was undone. */
   find(key: Key): LastAdmission | null {
     const row = this.index.find(formatKey(key), (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
@@ -67,12 +67,12 @@ export class Admissions {
     return { row, standing: state === IN ? 'in' : 'out', again: again === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
   }
 
-  /** The person leaves, and may come back. */
+  /** Records that the ticket holder has left and may re-enter. */
   leave({ row }: LastAdmission): void {
     this.rows.set(row, STATE_AT, OUT);
   }
 
-  /** As if the person had not been admitted this time. */
+  /** Undoes an admission, so that the ticket is in the state that it had before. */
   undo({ row, again }: LastAdmission): void {
     this.rows.set(row, STATE_AT, again ? OUT : PAST);
   }
@@ -85,12 +85,12 @@ export class Admissions {
 /** Bytes of the key at the start of a row: sale (4) and index (1). */
 const KEY_BYTES = 5;
 const STATE_AT = KEY_BYTES;
-/** States of a row. A past one was undone, or the person came back later. */
+/** The states of a row. PAST marks an admission that was undone, or superseded by a re-entry. */
 const IN = 0;
 const OUT = 1;
 const PAST = 2;
 
-/** The key's bytes as a string, for the index of ids. */
+/** Encodes a key as a string with one character per byte, which is the form that `RequestIndex` hashes. */
 function formatKey({ sale, place }: Key): string {
   return String.fromCharCode(sale >>> 24, (sale >>> 16) & 0xff, (sale >>> 8) & 0xff, sale & 0xff, place);
 }

@@ -1,8 +1,8 @@
 import type { Clerk } from '../../shared/domain/clerks';
 
 /**
- * The clerks of the site. The kiosk where a PIN is typed checks it. The log only has the list, so that a removed clerk is refused
- * everywhere and at least one manager remains.
+ * The clerks of the site. PINs are checked at the kiosk where they are typed. The list is replicated so that a disabled clerk is refused
+ * everywhere, and so that at least one manager always remains.
  */
 export class Clerks {
   private readonly byId: Map<string, Clerk>;
@@ -11,7 +11,7 @@ export class Clerks {
     this.byId = new Map(clerks.map((clerk) => [clerk.id, clerk]));
   }
 
-  /** In the order they were added. */
+  /** Returns all clerks in the order in which they were added. */
   all(): readonly Clerk[] {
     return [...this.byId.values()];
   }

@@ -25,7 +25,7 @@ export function bootstrap(...events: EventSpec[]): Bootstrap {
 
 type Who = Partial<Pick<BuyCommand, 'kiosk' | 'clerk' | 'issued' | 'at'>>;
 
-/** `items` in the syntax of the command line: `2 match/adult + 1 match/child`. */
+/** Builds a buy. `items` has the syntax of the command line: `2 match/adult + 1 match/child`. */
 export function buy(requestId: string, items: string, who: Who = {}): BuyCommand {
   return {
     op: 'buy',
@@ -47,7 +47,7 @@ export function change(requestId: string, kind: 'add' | 'remove', kiosk: number,
   return { op: 'change', requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0, change: { kind, kiosk }, ...rest };
 }
 
-/** At the time of the newest command. */
+/** Builds a batch that has the time of its newest command. */
 export function batch(...commands: Command[]): Value {
   return { kind: 'batch', at: Math.max(...commands.map(({ at }) => at)), commands };
 }

@@ -3,10 +3,10 @@ import type { Slot } from '../../shared/ballot';
 import { canonicalJson, hashText } from '../../shared/hash';
 import type { Value } from '../log/values';
 
-/** The text that the chain of hashes starts from. */
+/** The state hash before slot 1. */
 export const FIRST_HASH = hashText('quorum-kiosk');
 
-/** The state hash of a slot: over the previous hash, the value and its results, without ballots and local times. */
+/** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
 export function chainHash(before: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
   return hashText(`${before} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(hashed))}`);
 }
@@ -22,11 +22,11 @@ interface Link {
   readonly slot: Slot;
   readonly value: Value;
   readonly results: readonly CommandResult[];
-  /** Empty until it is needed. */
+  /** The state hash, or an empty string if it has not been computed yet. */
   hash: string;
 }
 
-/** The state hash of each applied slot. It is computed only when needed, so that no sale waits for it. */
+/** Computes the state hash of each applied slot lazily, so that hashing does not delay the response to a sale. */
 export class HashChain {
   private waiting: Link[] = [];
 
@@ -37,7 +37,7 @@ export class HashChain {
     this.waiting.push({ slot, value, results, hash: '' });
   }
 
-  /** @returns a function that gives the hash of the slot that was added last, even if it is called later */
+  /** Returns a function that computes the hash of the slot that is now the last one, even if more are added before it is called. */
   later(): () => string {
     const link = this.waiting.at(-1);
     const { newest } = this;

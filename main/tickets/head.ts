@@ -15,7 +15,7 @@ import {
 import type { SnapshotPartKind } from '../log/values';
 import type { PoolState } from './pool';
 
-/** Version of the commands, unless the log says otherwise. */
+/** The version of the commands in a log that has no version entry. */
 export const FIRST_VERSION = 1;
 /** Version of the snapshot's format. */
 const SNAPSHOT_VERSION = 1;
@@ -35,7 +35,7 @@ export interface Head {
   readonly openShifts: readonly OpenShift[];
   /** Number of the newest shift. */
   readonly lastShift: number;
-  /** Both are absent until a site uses reserves. */
+  /** This field and the next are absent until the site uses reserves. */
   readonly reserves?: ReservesState | undefined;
   readonly reportedSince?: readonly (readonly [shift: number, sums: SumsByKind])[] | undefined;
   /** Number of the oldest row in each table. */

@@ -1,18 +1,18 @@
 import type { Hold } from '../../shared/commands/fields';
 import { parseTime } from '../../shared/domain/eventTimes';
 
-/** Tickets of one event that are held for somebody until a time. They have no numbers before they are sold. */
+/** The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold. */
 export class Holds {
   private readonly byId: Map<string, Hold>;
   private sum: number;
 
-  /** @param holds the oldest first */
+  /** Creates the table from the holds of a snapshot, oldest first. */
   constructor(holds: readonly Hold[] = []) {
     this.byId = new Map(holds.map((hold) => [hold.id, hold]));
     this.sum = holds.reduce((before, { n }) => before + n, 0);
   }
 
-  /** The oldest first. */
+  /** All holds, oldest first. */
   get all(): readonly Hold[] {
     return [...this.byId.values()];
   }
@@ -22,7 +22,7 @@ export class Holds {
     return this.sum;
   }
 
-  /** When the next one ends, in ms since 1970; infinite without any. */
+  /** When the next hold expires, in ms since 1970, or infinity if there is none. */
   get deadline(): number {
     return Math.min(...this.all.map(({ until }) => parseTime(until)));
   }
@@ -36,7 +36,7 @@ export class Holds {
     this.sum += hold.n;
   }
 
-  /** Takes up to n tickets from a hold. An empty one is over. */
+  /** Takes up to `n` tickets from a hold, and removes the hold if none are left. */
   take({ id, n: held, ...rest }: Hold, n = held): void {
     const taken = Math.min(n, held);
     if (taken === held) this.byId.delete(id);
@@ -44,7 +44,7 @@ export class Holds {
     this.sum -= taken;
   }
 
-  /** @param now the log's time */
+  /** Removes the holds that have expired at `now`, the log's time in ms since 1970. */
   expire(now: number): void {
     for (const hold of this.all) if (now >= parseTime(hold.until)) this.take(hold);
   }

@@ -19,15 +19,15 @@ import { type PaperTable, type Sale, saleResult, saleView } from './sales';
 type Page = Extract<LedgerRecord, { t: 'page' }>;
 
 /**
- * What one kiosk has done with its reserves: it stands in for the log until the sales are reported. It is not part of the replicated
- * state. The caller makes each record durable before anybody hears of it.
+ * One kiosk's record of its offline sales, which stands in for the log until they are reported. It is not part of the replicated state. The
+ * caller must make each record durable before it reveals the outcome to anybody.
  */
 export class Ledger {
   /** Number of records. */
   length = 0;
   /** True between a `begun` record and the next `ended`. */
   inUse = false;
-  /** By name, with their newest marks. */
+  /** The offline sales by sale id, with their latest print marks. */
   private readonly sales = new Map<string, ReserveSale>();
   private readonly byRequest = new Map<RequestId, string>();
   private readonly pages = new Map<RequestId, Page>();
@@ -36,10 +36,10 @@ export class Ledger {
   private readonly closed = new Set<string>();
   /** Reserves that were lent before this slot are lost, unless they are closed. */
   private completeFrom = 0;
-  /** Names of the sales that the log did not have when it was last asked. */
+  /** The ids of the sales that were not in the log at the last check. */
   private readonly notInLog = new Set<string>();
 
-  /** @param state the log as it is applied here. After a restart it may be older than the ledger */
+  /** Replays the records. `state` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
   constructor(
     private readonly state: () => State,
     records: readonly LedgerRecord[],
@@ -63,7 +63,7 @@ export class Ledger {
     }
   }
 
-  /** Whether a reserve sells and prints nothing more. */
+  /** Reports whether a reserve can no longer be used to sell or print. */
   isClosed(reserve: string): boolean {
     return this.closed.has(reserve) || this.isLost(reserve);
   }
@@ -86,12 +86,12 @@ export class Ledger {
     return null;
   }
 
-  /** The log can't take this sale. It is not reported again before the next start. */
+  /** Stops reporting a sale that the log can't record. It is tried again after the next start. */
   skip(name: string): void {
     this.notInLog.delete(name);
   }
 
-  /** The sale that this request made here, reported or not. */
+  /** Returns the offline sale that a request made, whether or not it is reported. */
   ofRequest(id: RequestId): ReserveSale | undefined {
     return this.sales.get(this.byRequest.get(id) ?? '');
   }
@@ -102,7 +102,7 @@ export class Ledger {
     return numbersIn(reserve, event).filter((number) => number > soldUpTo);
   }
 
-  /** The sale that a buy would make from a reserve, or why it makes none. @param at ms since 1970 */
+  /** Returns the sale that a buy would make from a reserve, or a refusal. It changes nothing. `at` is in ms since 1970. */
   planSale(command: BuyCommand, reserve: Reserve, at: number): ReserveSale | Refused {
     const state = this.state();
     const order = resolveOrder(state, command);
@@ -111,7 +111,7 @@ export class Ledger {
     if (hasQuota || command.hold !== undefined) return refused('buy', 'not_allowed', messageFields('needs_network'));
     const left = new Map<string, number[]>();
     for (const [{ spec, salesEnd }, n] of order.wanted) {
-      // The log can't tell this kiosk the time.
+      // The log's time stands still while the kiosk is offline, so the end of sales is checked against the local clock.
       if (salesEnd !== null && at >= salesEnd) return refused('buy', 'closed', messageFields('sales_ended', spec.name));
       const numbers = [...this.unsold(reserve, spec.id)];
       const remaining = numbers.length;
@@ -135,7 +135,7 @@ export class Ledger {
     return { sale, requestId, kiosk, clerk, at, shift, secret, payment, remaining: left.get(items[0]!.event)!.length, items, marks };
   }
 
-  /** The record of a print claim or confirmation for an unreported sale, by the same rules as in the log; or its refusal. */
+  /** Applies the log's rules for a print claim or a confirmation to an unreported sale. Returns the record to append, or a refusal. */
   planPage(command: PrintCommand | ConfirmCommand, made: ReserveSale): Page | Refused {
     const marks = { claims: [...made.marks.claims], confirmed: [...made.marks.confirmed], receipts: made.marks.receipts };
     const table = { sales: paperTable(() => this.asSale({ ...made, marks }), marks) };
@@ -145,7 +145,7 @@ export class Ledger {
     return { t: 'page', requestId: command.requestId, sale: made.sale, ...copies, marks };
   }
 
-  /** The answer to a request whose id is in the ledger; null for all others. */
+  /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
   answer(command: Command): CommandResult | null {
     const page = this.pages.get(command.requestId);
     if (page !== undefined) return pageResult(page, command);
@@ -176,7 +176,7 @@ export class Ledger {
     this.used.set(reserve, used);
   }
 
-  /** Converts it to a `Sale`. Null while the log here is too old to know its events and categories. */
+  /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
   private asSale(made: ReserveSale): Sale | null {
     const items = made.items.flatMap(({ event, category, price, tickets }) => {
       const pool = this.state().programme.get(event);
@@ -212,7 +212,7 @@ function pageResult({ sale, copies }: Page, command: Command): CommandResult {
   return command.op === result.op && command.sale === sale ? result : reused(command);
 }
 
-/** A table with one sale. It changes these marks. */
+/** Returns a table that holds a single sale and writes all changes to `marks`. */
 function paperTable(find: () => Sale | null, marks: Marks): PaperTable {
   return {
     find,

@@ -5,10 +5,10 @@ import type { CategorySpec, EventSpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
 import { Holds } from './holds';
 
-/** A reserve takes at most one in this many of the available tickets, so reserves shrink with the pool. */
+/** A reserve gets at most 1/SHARES of the available tickets, so reserves shrink as the event sells out. */
 const SHARES = 8;
 
-/** A recall is over after this time. Its buyer may have been refused, and the kiosks need reserves for the next outage. */
+/** A recall ends after this time. By then its buyer may have given up, and the kiosks need reserves again for the next outage. */
 const RECALLED_MS = 60_000;
 
 /** How many tickets were left when the reserves were recalled, and the log's time. */
@@ -20,14 +20,14 @@ interface Recall {
 /** Consecutive numbers: the first one, and how many. */
 export type Range = readonly [first: number, count: number];
 
-/** A category stays when it is no longer sold, so that old sales can name it. */
+/** A category that is no longer sold is kept as retired, because old sales refer to it. */
 export interface Category extends CategorySpec {
   readonly retired?: true | undefined;
 }
 
 /** An event with its current settings. */
 export interface PoolSpec extends Omit<EventSpec, 'categories'> {
-  /** In the order they were added. None is ever removed. */
+  /** The categories in the order in which they were added. None is ever removed. */
   readonly categories: readonly Category[];
 }
 
@@ -38,7 +38,7 @@ type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | n
 export interface PoolState {
   readonly spec: PoolSpec;
   readonly open: boolean;
-  /** Its sales have ended by themselves, and maybe a manager has reopened it. */
+  /** `ended` if sales have ended automatically, and `reopened` if a manager has opened them again since. */
   readonly past?: 'ended' | 'reopened' | undefined;
   readonly cancelled?: true | undefined;
   readonly free: readonly Range[];
@@ -48,17 +48,17 @@ export interface PoolState {
   readonly heldBack?: number | undefined;
   readonly inside?: number | undefined;
   readonly downward?: true | undefined;
-  /** Undefined for none. */
+  /** The current holds, or undefined if there are none. */
   readonly holds?: readonly Hold[] | undefined;
-  /** As in `Pool`; undefined for none. */
+  /** This field and the following ones are described in `Pool`. They are undefined if they are zero or empty. */
   readonly lent?: number | undefined;
   readonly recalled?: Recall | undefined;
   readonly soldTwice?: readonly number[] | undefined;
 }
 
 /**
- * The tickets of one event, numbered from 1 to its capacity. The lowest free number is sold first. A recovery reverses this: a majority
- * that is still alive then sells from one end, and the recovered kiosk from the other.
+ * The tickets of one event, numbered from 1 to its capacity. The lowest free number is sold first. Each recovery reverses the direction, so
+ * that if the old majority is still running, it and the recovered kiosk sell from opposite ends.
  */
 export class Pool {
   /** Free numbers as ascending ranges with gaps between them. */
@@ -69,12 +69,12 @@ export class Pool {
   /** How many numbers are in open reserves. `Reserves` knows which. */
   lent = 0;
   private recalled: Recall | null = null;
-  /** Numbers that are on a second valid ticket, after a wrong write-off. The first refund of such a number frees nothing. */
+  /** Numbers that are on two valid tickets because of a wrong write-off. The first refund of such a number does not free it. */
   private soldTwice: number[] = [];
   private downward = false;
-  /** Number of sold tickets in each category that there ever was. */
+  /** The number of tickets sold in each category, including retired ones. */
   private taken: number[] = [];
-  /** Free numbers that only their holds sell. */
+  /** Tickets that are held for customers. Their numbers still count as free. */
   holds = new Holds();
   /** How many people are inside. */
   inside = 0;
@@ -102,12 +102,12 @@ export class Pool {
     return Math.max(0, this.count - this.holds.tickets);
   }
 
-  /** How many tickets are available with this hold. After a recovery there may be fewer than are held. */
+  /** Returns how many tickets the customer of this hold can buy. After a recovery, this may be fewer than the hold has. */
   availableWith({ n }: Hold): number {
     return Math.min(this.count, this.available + n);
   }
 
-  /** How many numbers a kiosk would be lent now. @param returned how many it gives back first */
+  /** Returns how many numbers a kiosk would be lent now, if it first gave back `returned` numbers. */
   share(returned: number, now: number): number {
     const { recalled } = this;
     const isRecalled = recalled !== null && this.left <= recalled.left && now < recalled.at + RECALLED_MS;
@@ -120,7 +120,7 @@ export class Pool {
     return Math.min(this.share(this.lent, now), Math.floor(this.left / (SHARES + kiosks - 1)));
   }
 
-  /** Lends nothing for a while, or until more tickets are left. Otherwise numbers would be lent again before the buyer gets them. */
+  /** Suspends lending until RECALLED_MS have passed or more tickets are left, so that recalled numbers reach the waiting buyer. */
   recall(now: number): void {
     this.recalled = { left: this.left, at: now };
   }
@@ -136,7 +136,7 @@ export class Pool {
     return this.spec.categories.filter(({ retired }) => !retired);
   }
 
-  /** Index of a category on sale among all categories that there ever were; -1 for none. */
+  /** Returns the index of a category in `spec.categories`, or -1 if it is unknown or retired. */
   indexOf(id: string): number {
     return this.spec.categories.findIndex((category) => category.id === id && !category.retired);
   }
@@ -154,7 +154,7 @@ export class Pool {
     return first + count > capacity ? first - 1 : capacity;
   }
 
-  /** The last number that is sold or lent, in the order of selling; at least the first one. */
+  /** The last number in selling order that is sold or lent. If there is none, it is the first number in selling order. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestSold);
     const [first, count] = this.free[0] ?? [1, 0];
@@ -170,22 +170,22 @@ export class Pool {
     return this.isOpen;
   }
 
-  /** Whether its sales have ended by themselves. */
+  /** Whether sales have ended automatically. */
   get ended(): boolean {
     return this.past === 'ended';
   }
 
-  /** When its sales end by themselves, in ms since 1970; null for never or not any more. */
+  /** When sales will end automatically, in ms since 1970. It is null if the event is not on sale or has no such end. */
   get salesEnd(): number | null {
     return this.open && this.past === undefined ? salesEndTime(this.current) : null;
   }
 
-  /** When its sales or a hold end by themselves, in ms since 1970; infinite for never. */
+  /** When sales or a hold will next end automatically, in ms since 1970, or infinity if never. */
   get deadline(): number {
     return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline);
   }
 
-  /** Ends its sales and holds if their time has come. @param now the log's time */
+  /** Ends the sales and holds that are due at `now`, the log's time. */
   advance(now: number): void {
     this.holds.expire(now);
     if (this.salesEnd === null || now < this.salesEnd) return;
@@ -193,7 +193,10 @@ export class Pool {
     this.past = 'ended';
   }
 
-  /** After the end of its sales it is sold until it is over. After that, until somebody closes it. @param now the log's time */
+  /**
+   * Opens sales. If the end of sales has passed, they now run until the event is over. If the event is over too, they run until somebody
+   * closes them. `now` is the log's time.
+   */
   reopen(now: number): void {
     this.isOpen = true;
     if (this.isLate(now) && !isOver(this.current, now)) this.current = { ...this.current, salesEnd: undefined };
@@ -205,14 +208,14 @@ export class Pool {
     this.past = undefined;
   }
 
-  /** For good. Nothing is held any more. */
+  /** Cancels the event permanently and releases its holds. */
   cancel(): void {
     this.close();
     this.cancelled = true;
     this.holds = new Holds();
   }
 
-  /** Null removes a time. If the event is postponed, its sales go on. @param now the log's time */
+  /** Changes the event's times; null removes a time. Sales that had ended resume if the event is postponed. `now` is the log's time. */
   schedule(times: ChangedTimes, now: number): void {
     const kept = Object.entries({ ...this.current, ...times }).filter(([, value]) => value !== null && value !== undefined);
     this.current = Object.fromEntries(kept) as unknown as PoolSpec;
@@ -225,17 +228,17 @@ export class Pool {
     return end !== null && now >= end;
   }
 
-  /** Whether people may leave and come back. */
+  /** Sets whether people may leave and re-enter. */
   allowReentry(reentry: boolean): void {
     this.current = { ...this.current, reentry };
   }
 
-  /** The smallest possible capacity: sold and lent numbers stay, and so do held tickets. */
+  /** The smallest capacity that still covers all sold, lent and held tickets. */
   get smallest(): number {
     return Math.max(this.highestSold, this.spec.capacity - this.available);
   }
 
-  /** @throws InvariantError if a higher number is sold */
+  /** Changes the capacity. @throws InvariantError if a number above the new capacity is sold */
   resize(capacity: number): void {
     invariant(capacity >= this.highestSold, `${this.spec.id} shrinks to ${capacity} while number ${this.highestSold} is sold`);
     const before = this.current.capacity;
@@ -267,7 +270,7 @@ export class Pool {
     return numbers;
   }
 
-  /** Like `take`, for a reserve. */
+  /** Takes `n` numbers for a reserve, in the same way as `take`. */
   lend(n: number): number[] {
     this.recalled = null;
     this.lent += n;
@@ -279,11 +282,11 @@ export class Pool {
     for (const range of toRanges(numbers)) this.add(range);
   }
 
-  /** Takes a number that a kiosk sold after its reserve was written off. @returns false if it is not free */
+  /** Takes a number that a kiosk sold from a reserve that was written off. Returns false if the number is not free. */
   takeIfFree(number: number): boolean {
     const { capacity } = this.spec;
     if (number > capacity) {
-      // The event has shrunk since. It grows again, but has no more to sell.
+      // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
       this.current = { ...this.current, capacity: number };
       this.heldBack += number - capacity - 1;
       return true;
@@ -301,7 +304,7 @@ export class Pool {
     return this.soldTwice.includes(number);
   }
 
-  /** Index of a category, on sale or not. One that a recovery has lost is added as retired. */
+  /** Returns the index of a category, whether or not it is on sale. A category that was lost in a recovery is added as retired. */
   ensureCategory(id: string, price: number): number {
     const { categories } = this.spec;
     const index = categories.findIndex((category) => category.id === id);
@@ -325,7 +328,7 @@ export class Pool {
     return (this.downward ? taken.reverse() : taken).flatMap(expandRange);
   }
 
-  /** Returns the numbers of an undone sale. */
+  /** Puts the numbers of refunded or cancelled tickets back on sale. */
   giveBack(numbers: readonly number[], categoryIndex: number): void {
     for (const number of numbers) {
       if (this.isSoldTwice(number)) this.soldTwice.splice(this.soldTwice.indexOf(number), 1);
@@ -335,10 +338,10 @@ export class Pool {
   }
 
   /**
-   * After a recovery: others may have sold more than this log knows. From now on numbers are sold from the other end.
+   * Adapts the pool to a recovery, after which other kiosks may have sold tickets that this log lacks. Reverses the selling order.
    * @param soldTo the last number that others may have sold, in selling order. All free numbers up to it are held back
-   * @param kiosks number of members. Each may have a reserve that this log does not know, so that many more numbers are held back
-   * @returns whether a number is among those that others may have sold
+   * @param kiosks the number of members. Each may have a reserve that this log lacks, so one more reserve per member is held back
+   * @returns a function that reports whether others may have sold a number
    */
   recover(soldTo: number | undefined, kiosks: number): (number: number) => boolean {
     const { downward, count: before } = this;

@@ -3,7 +3,7 @@ import type { HeldBack } from '../../shared/commands/recover';
 import { byDate } from '../../shared/domain/eventTimes';
 import type { Pool } from './pool';
 
-/** The events of the site, in the order they were added. None is ever removed, because old sales name them. */
+/** The pools of all events, in the order in which they were added. None is ever removed, because old sales refer to them. */
 export class Programme {
   readonly pools: Pool[];
   private readonly byId: Map<string, Pool>;
@@ -23,7 +23,10 @@ export class Programme {
     return [...this.byId.keys()];
   }
 
-  /** The default event: the next one with tickets left. Without any, the next one that is on sale, or just the next one. */
+  /**
+   * Returns the pool for a buy that names no event: the next event that has tickets on sale. If there is none, it falls back to the next
+   * open event, and then to the next event.
+   */
   preset(now: number): Pool | undefined {
     const byId = (pools: readonly Pool[]) =>
       this.get(
@@ -42,7 +45,10 @@ export class Programme {
     this.retimed();
   }
 
-  /** What a recovery holds back, from the operator's numbers. 0 means that no newer ticket was seen; but there may be newer reserves. */
+  /**
+   * Computes what a recovery holds back from the highest ticket numbers that the operator has seen. Even if none was seen (0), numbers are
+   * held back for an event with reserves, because the lost part of the log may have lent more.
+   */
   heldBack(seen: HeldBack): HeldBack {
     return seen.flatMap(({ event, upTo }) => {
       const pool = this.get(event);
@@ -50,7 +56,7 @@ export class Programme {
     });
   }
 
-  /** Held tickets, and their event; null if the hold is over. */
+  /** Returns a hold and its pool, or null if the hold has ended. */
   hold(id: string): { readonly pool: Pool; readonly hold: Hold } | null {
     for (const pool of this.pools) {
       const hold = pool.holds.find(id);
@@ -59,17 +65,17 @@ export class Programme {
     return null;
   }
 
-  /** When the next sales or holds end by themselves, in ms since 1970; null for never. */
+  /** When sales or a hold will next end automatically, in ms since 1970, or null if never. */
   get deadline(): number | null {
     return Number.isFinite(this.next) ? this.next : null;
   }
 
-  /** An event has other times or holds, or was opened or closed. */
+  /** Recomputes `deadline`. Call it after a change to an event's times or holds, and after opening or closing an event. */
   retimed(): void {
     this.next = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
-  /** Ends the sales and holds whose time has come. @param now the log's time */
+  /** Ends the sales and holds that are due at `now`, the log's time. */
   advance(now: number): void {
     if (now < this.next) return;
     for (const pool of this.pools) pool.advance(now);

@@ -27,7 +27,7 @@ export function refused(op: Command['op'], reason: AppliedReason, words: Message
   return { ok: false, op, reason, ...words };
 }
 
-/** Why tickets of an event are not on sale; null if they are. */
+/** Returns a refusal if an event is not on sale, and null otherwise. */
 export function notOnSale(op: Command['op'], { spec, open, ended, cancelled }: Pool): Refused | null {
   if (cancelled) return refused(op, 'closed', messageFields('event_cancelled', spec.name));
   return open ? null : refused(op, 'closed', messageFields(ended ? 'sales_ended' : 'closed', spec.name));
@@ -45,7 +45,7 @@ export function reused({ op, requestId }: Command): CommandResult {
   return refused(op, 'id_reused', messageFields('id_reused', requestId));
 }
 
-/** The request was cancelled, before or after it took effect. */
+/** Refuses a request that was cancelled, whether before or after it took effect. */
 export function cancelledBuy({ op, requestId }: Command): CommandResult {
   return refused(op, 'cancelled', messageFields('cancelled', requestId));
 }
@@ -58,12 +58,12 @@ export function unknownSale(op: Command['op'], sale: string): Refused {
   return refused(op, 'unknown_sale', messageFields('unknown_sale', sale));
 }
 
-/** Tickets that were given back are no longer valid, although the rest of the sale is. */
+/** Refuses a command on a ticket that was refunded, although the rest of its sale is valid. */
 export function refunded(op: Command['op'], sale: Sale): Refused {
   return refused(op, 'already_void', messageFields('ticket_refunded', saleId(sale)));
 }
 
-/** Its tickets are back in the pool. */
+/** Refuses a command on a sale that was cancelled or completely refunded. */
 export function notLive(op: Command['op'], sale: Sale): Refused {
   if (sale.status === 'void') return refused(op, 'already_void', messageFields('already_void', saleId(sale)));
   return refused(op, 'cancelled', messageFields('sale_cancelled', saleId(sale)));

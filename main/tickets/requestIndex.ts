@@ -44,7 +44,7 @@ export class RequestIndex {
 
 /** Open addressing. The length is a power of two. */
 class Table {
-  /** Row number + 1; 0 for an empty place. */
+  /** The row number plus 1 for each bucket; 0 marks an empty bucket. */
   private rows = new Uint32Array(CAPACITY_MIN);
   /** Hash of each row's id, so that growing does not read the rows. */
   private hashes = new Uint32Array(CAPACITY_MIN);
@@ -88,7 +88,7 @@ function hashRequestId(id: RequestId): number {
   return mixed(hash);
 }
 
-/** Mixes the bits: the low ones choose the place, the high ones the table. */
+/** Mixes the high bits into the low ones. The low bits select the bucket, and the high bits select the table. */
 function mixed(hash: number): number {
   return (hash ^ (hash >>> 15)) >>> 0;
 }

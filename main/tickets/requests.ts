@@ -10,14 +10,15 @@ import { cancelledBuy, reused, withdrawn } from './refusals';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
 import type { SettledTable } from './settled';
 
-/** Slots for which a refusal is remembered, and the answer to a cancel, void, print claim or confirmation. */
+/** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
 export const REFUSALS_KEPT_SLOTS = 100_000;
-/** A command is refused as `expired` if it was first issued more than this many slots ago and its answer is no longer known. */
+/** A command that was first issued more than this many slots ago is refused as `expired`, unless its result is known. */
 export const EXPIRY_SLOTS = 50_000;
 
 /**
- * The table of requests, which makes each one take effect once. It is part of the replicated state and changes only when a slot is
- * applied. Sales, cancels and membership changes stay for the season, all others for REFUSALS_KEPT_SLOTS.
+ * Deduplicates requests, so that each takes effect at most once (Ongaro's dissertation, section 6.3). The table is part of the replicated
+ * state and changes only when a slot is applied. Sales, cancelled requests and membership changes are kept permanently, and all other
+ * results for RESULTS_KEPT_SLOTS.
  */
 export class Requests {
   constructor(
@@ -27,8 +28,8 @@ export class Requests {
   ) {}
 
   /**
-   * The answer to a request that was applied before: the first answer, an updated one if the sale was undone, or `id_reused` for other
-   * contents.
+   * Returns the result of a request that was applied before, or null. This is the original result, updated if the sale has been reversed
+   * since. If the id was used for a different command, the result is `id_reused`.
    */
   lookup(command: Command, slot: Slot): CommandResult | null {
     const { requestId } = command;
@@ -54,11 +55,12 @@ export class Requests {
     return items;
   }
 
-  /** The outcome of a request that was not a sale. */
+  /** Returns the stored result of a request that did not make a sale, or null. */
   settled(id: RequestId, slot: Slot) {
     return this.lasting.find(id, slot) ?? this.refusals.find(id, slot);
   }
 
+  /** Stores the result of a command. @throws InvariantError if the request already has one */
   add(slot: Slot, command: Command, result: CommandResult): void {
     const { requestId } = command;
     invariant(

@@ -7,18 +7,18 @@ import type { Programme } from './programme';
 
 /** A kiosk whose removal has begun gets no reserve for this long. */
 const LEAVING_MS = 60_000;
-/** Sale names per reserve. It is more than a batch has commands, so no other sale has such a name. */
+/** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
 const NAMES = MAX_RESERVE + 1;
 
 type Item = Reserve['items'][number];
 
-/** The name of a reserve's nth sale, from 1. The first sale of reserve 12.3 is 12.3001. */
+/** Returns the id of a reserve's nth sale, counting from 1. For example, the first sale of reserve 12.3 is 12.3001. */
 export function saleName(reserve: string, nth: number): string {
   const [slot, index] = reserve.split('.');
   return `${slot}.${Number(index) * NAMES + nth}`;
 }
 
-/** The inverse of `saleName`. For other sales the result names no reserve. */
+/** Returns the id of the reserve that made an offline sale. For an online sale, the result matches no reserve. */
 export function reserveOfSale(sale: string): string {
   const [slot, index] = sale.split('.');
   return `${slot}.${Math.floor(Number(index) / NAMES)}`;
@@ -39,14 +39,14 @@ export function numbersOfReserve({ items }: Reserve): Numbers[] {
   return items.flatMap(({ event, tickets }) => (tickets.length === 0 ? [] : [{ event, tickets }]));
 }
 
-/** Who holds which numbers (escrow: O'Neil, 1986). It keeps the counts `lent` and `heldBack` of the pools in step. */
+/** Tracks which kiosk holds which ticket numbers (escrow; O'Neil, 1986), and keeps the pools' `lent` and `heldBack` counts up to date. */
 export class Reserves {
   constructor(
     private readonly programme: Programme,
     private readonly current: ReservesState = { all: [], borrowers: [], alarms: [] },
   ) {}
 
-  /** All that are not settled, oldest first. */
+  /** All reserves that are not settled, oldest first. */
   get all(): readonly Reserve[] {
     return this.current.all;
   }
@@ -59,7 +59,7 @@ export class Reserves {
     return this.current.alarms;
   }
 
-  /** For a snapshot; null if the site has never used reserves. */
+  /** Returns the state to store in a snapshot, or null if the site has never used reserves. */
   state(): ReservesState | null {
     return this.current.borrowers.length + this.alarms.length === 0 ? null : this.current;
   }
@@ -68,7 +68,7 @@ export class Reserves {
     return this.all.find((reserve) => reserve.id === id);
   }
 
-  /** An incarnation has at most one. */
+  /** Returns the reserve of an incarnation, which holds at most one. */
   heldBy(incarnation: string): Reserve | undefined {
     return this.all.find((reserve) => reserve.incarnation === incarnation);
   }
@@ -110,8 +110,9 @@ export class Reserves {
   }
 
   /**
-   * Whether a reserve has to come back: it is written off, its kiosk is leaving, or it has more than `keep` of an event, or any of an
-   * event that lends nothing now. No `lend` can make this true, because a `lend` leaves at least seven numbers in the pool.
+   * Reports whether a kiosk must return its reserve: if the reserve is written off, if the kiosk is leaving, if it holds more than an
+   * event's `keep`, or if it holds numbers of an event that has stopped lending. A `lend` to another kiosk can't cause this, because every
+   * `lend` leaves at least seven numbers in the pool.
    */
   mustReturn(held: Reserve, now: number): boolean {
     if (held.state !== 'open' || this.shares(held.kiosk, now, held).size === 0) return true;
@@ -150,7 +151,7 @@ export class Reserves {
     return reserve;
   }
 
-  /** A kiosk is being removed: it gives its reserve back. @param now the log's time */
+  /** Makes a kiosk that is being removed return its reserve. `now` is the log's time. */
   recallFrom(kiosk: KioskId, now: number): void {
     const borrower = this.borrower(kiosk);
     if (borrower !== undefined) borrower.leavingUntil = now + LEAVING_MS;
@@ -162,7 +163,7 @@ export class Reserves {
     if (borrower !== undefined) borrower.leavingUntil = 0;
   }
 
-  /** Takes a sold number out of the reserve that has it. @returns false if none has */
+  /** Removes a sold number from the reserve that holds it. Returns false if no reserve does. */
   takeSold(event: string, number: number): boolean {
     const reserve = this.findHolder(event, number);
     const item = reserve?.items.find((one) => one.event === event);
@@ -193,7 +194,7 @@ export class Reserves {
     return freed.filter(({ tickets }) => tickets.length > 0);
   }
 
-  /** After a recovery: the lost part of the log may have settled any reserve, and sold these of its numbers. */
+  /** Marks the numbers that the lost part of the log may have taken back and sold before a recovery. They are never freed. */
   doubt(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
@@ -201,7 +202,7 @@ export class Reserves {
 
   private takeOut({ state }: Reserve, item: Item, wanted: (number: number) => boolean): number[] {
     const taken = item.tickets.filter(wanted);
-    // A new array: earlier results share the old one.
+    // Make a new array, because earlier results refer to the old one.
     item.tickets = item.tickets.filter((number) => !wanted(number));
     this.pool(item.event)[state === 'open' ? 'lent' : 'heldBack'] -= taken.length;
     return taken;

@@ -1,18 +1,18 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import { RowReader, Rows, RowWriter } from './rows';
 
-/** How tickets of a sale were given back: by whom, when and why. */
+/** A refund or cancellation of some tickets of a sale: who made it, when and why. */
 export interface Reversal {
   /** Row of the sale. */
   readonly sale: number;
   /** The tickets, by their indexes in the sale. */
   readonly places: readonly number[];
-  /** cancelled: before anybody had a ticket. */
+  /** `void` for a refund, and `cancelled` for a sale that was cancelled before the customer got a ticket. */
   readonly status: 'cancelled' | 'void';
-  /** The shift was already closed, so its Z report still counts the sale. It is listed next to the report. */
+  /** True if the sale's shift was already closed. Its Z report then still counts the sale, and lists the cancellation separately. */
   readonly afterClose: boolean;
   readonly slot: Slot;
-  /** Time in ms since 1970, by the clock of the kiosk that asked for it. */
+  /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly kiosk: KioskId;
   readonly clerk: string;
@@ -21,7 +21,7 @@ export interface Reversal {
   readonly reason: string | null;
 }
 
-/** First byte of a row after the sale. */
+/** The values of the byte that follows the sale's row number. */
 const CANCELLED = 0;
 const VOID = 1;
 const CANCELLED_AFTER_CLOSE = 2;
@@ -66,7 +66,7 @@ export class Reversals {
     this.index(sale, writer.addTo(this.rows));
   }
 
-  /** Oldest first. */
+  /** Returns the reversals of the sale with this row number, oldest first. */
   ofSale(sale: number): readonly Reversal[] {
     return (this.bySale.get(sale) ?? []).map((row) => this.read(row));
   }

@@ -15,11 +15,11 @@ interface Chunk {
   /** Offsets of the rows' contents. */
   starts: Uint32Array;
   rows: number;
-  /** A snapshot uses these bytes: copy them before the next change. */
+  /** True if a snapshot refers to these bytes, so that they must be copied before the next change. */
   shared: boolean;
 }
 
-/** A row inside the table's own memory, not a copy. Read it at once. */
+/** A view of a row in the table's own memory. It is valid only until the table changes. */
 export interface Row {
   readonly view: DataView;
   readonly at: number;
@@ -45,7 +45,7 @@ export class Rows {
     return this.chunks[0]?.first ?? this.next;
   }
 
-  /** Adds a copy of the first `length` bytes. @returns the row's number */
+  /** Appends a copy of the first `length` bytes and returns the new row's number. @throws InvariantError if the row is too long */
   add(fingerprint: Uint8Array, length: number): number {
     invariant(length <= ROW_BYTES_MAX, `a row of ${length} bytes is too long`);
     let chunk = this.chunks.at(-1);
@@ -59,6 +59,7 @@ export class Rows {
     return this.next - 1;
   }
 
+  /** Returns a view of a row. @throws InvariantError if there is no such row */
   read(row: number): Row {
     const chunk = this.findChunk(row);
     const at = chunk.starts[row - chunk.first]!;
@@ -84,7 +85,7 @@ export class Rows {
     return gone > 0;
   }
 
-  /** The current chunks, oldest first. Later changes are made to copies. */
+  /** Returns the chunks for a snapshot, oldest first. Later changes to the table do not affect them (copy on write). */
   freeze(): readonly Uint8Array[] {
     return this.chunks.map((chunk, index) => {
       // The last chunk still grows, so it is copied. The others are shared.
@@ -98,7 +99,11 @@ export class Rows {
     });
   }
 
-  /** @param first the number of the first row in the first chunk */
+  /**
+   * Rebuilds a table from the chunks of a snapshot.
+   * @param first the number of the first row in the first chunk
+   * @throws InvariantError if a chunk is malformed
+   */
   static restore(chunks: readonly Uint8Array[], first: number): Rows {
     const rows = new Rows();
     rows.next = first;
@@ -204,7 +209,7 @@ export class RowWriter {
     return this;
   }
 
-  /** An integer up to 2^53: slots and times in ms. */
+  /** Writes an integer of up to 53 bits, such as a slot or a time in ms, in 8 bytes. */
   whole(value: Slot): this {
     this.view.setFloat64(this.at, value);
     this.at += 8;

@@ -12,7 +12,7 @@ export interface SaleCriteria {
   readonly clerk?: string | undefined;
   readonly payment?: PaymentKind | undefined;
   readonly shift?: number | undefined;
-  /** Time in ms since 1970, from (inclusive) to (exclusive). */
+  /** The time of the sale lies in [from, to), in ms since 1970. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   /** Index of the event among all events of the site. */
@@ -100,7 +100,7 @@ export interface SaleFacts {
   }[];
 }
 
-/** Null for a request that was cancelled before it was sold. */
+/** Reads the facts for reports from a row. Returns null for a request that was cancelled before it made a sale. */
 export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const { view, at } = rows.read(row);
   if (statusIn(view.getUint8(at + ROW.status)) === 'never') return null;

@@ -18,13 +18,13 @@ import { readSaleFacts, type SaleFacts, type SaleMatcher } from './saleScan';
 
 /** Claims of a ticket are counted up to this number. */
 const CLAIMS_MAX = 63;
-/** Bits of a ticket's claims byte: the ticket was given back; it was printed. */
+/** Flags in a ticket's claims byte: RETURNED if it was refunded or cancelled, and CONFIRMED if it is known to be printed. */
 const RETURNED = 64;
 const CONFIRMED = 128;
-/** Bit of a row's index: the sale is from a reserve, and has a name. */
+/** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
 const NAMED = 0x8000;
 
-/** What print claims and confirmations need of the table of sales. */
+/** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PaperTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
 
 /** One line of a sale: tickets of one category. */
@@ -38,7 +38,7 @@ export interface SaleItem {
   readonly tickets: readonly number[];
 }
 
-/** The data of a sale that are kept for the season. */
+/** The fields of a sale that are fixed when it is made. */
 export interface NewSale {
   readonly requestId: RequestId;
   readonly slot: Slot;
@@ -78,11 +78,11 @@ export interface Sale extends NewSale {
 /** All sales in log order, and the requests that were cancelled before they were sold. */
 export class Sales {
   private readonly index = new RequestIndex();
-  /** Rows of the sales from reserves: by name, and by request. There they hide the sale that they replaced. */
+  /** The rows of offline sales, by sale id and by request id. An offline sale shadows an online one with the same request id. */
   private readonly byName = new Map<string, number>();
   private readonly namedByRequest = new Map<RequestId, number>();
   private readonly writer = new RowWriter();
-  /** How many payments were corrected since this kiosk started. Reports count anew after each. */
+  /** How many payments have been corrected since this kiosk started. Reports recompute their totals when it changes. */
   corrections = 0;
 
   constructor(
@@ -101,7 +101,7 @@ export class Sales {
     this.write(sale, 'live');
   }
 
-  /** Adds a sale from a reserve, with what was printed of it. */
+  /** Adds an offline sale together with its print marks. */
   addReported(reported: NewSale, { claims, confirmed, receipts }: Marks): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
@@ -112,12 +112,15 @@ export class Sales {
     return this.read(sale.row);
   }
 
-  /** A sale from a reserve as the log has it; null if it is not reported. */
+  /** Returns the recorded form of an offline sale, or null if it is not reported yet. */
   reported(made: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
     return this.find(this.nameFor(made));
   }
 
-  /** The id of a sale from a reserve: the name on its tickets. If a restored disk used that name twice, the secret tells the two apart. */
+  /**
+   * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. If a kiosk with a restored disk used
+   * that id twice, the second sale gets its secret appended.
+   */
   nameFor({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const holder = this.find(sale);
     return holder === null || holder.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
@@ -128,7 +131,7 @@ export class Sales {
     this.namedByRequest.set(sale.requestId, sale.row);
   }
 
-  /** Makes sure that this request is refused from now on. */
+  /** Records that a request was cancelled before it made a sale, so that it is refused from now on. */
   addCancelled(requestId: RequestId, slot: Slot, index: number, kiosk: KioskId, clerk: string, at: number): void {
     this.write(
       { requestId, slot, index, kiosk, clerk, at, payment: NOTHING_PAID, shift: null, secret: 0, remaining: 0, items: [] },
@@ -170,7 +173,7 @@ export class Sales {
     return this.read(row);
   }
 
-  /** Marks tickets as given back, by their indexes in the sale. The sale gets the status with its last ticket. */
+  /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
   giveBack(sale: Sale, places: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
     for (const place of places) this.mark(sale, place, RETURNED);
     if (placesLeft(sale).length === places.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
@@ -189,7 +192,7 @@ export class Sales {
     return receipts;
   }
 
-  /** Takes back the last claim of the receipt: no paper came out. */
+  /** Releases the last claim of the receipt, because no paper came out. */
   unclaimReceipt({ row, status, receipts }: Sale): void {
     this.rows.set(row, ROW.status, packStatus(status, receipts - 1));
   }
@@ -201,7 +204,7 @@ export class Sales {
     return before;
   }
 
-  /** Takes back the last claim of the ticket with this index in the sale: no paper came out. */
+  /** Releases the last claim of a ticket, because no paper came out. */
   unclaim(sale: Sale, place: number): void {
     this.mark(sale, place, 0, sale.claims[place]! - 1);
   }
@@ -217,8 +220,8 @@ export class Sales {
   }
 
   /**
-   * Finds matching sales, newest first, in the rows below `before`. Reads at most `rowsMax` rows.
-   * @returns also the row where the next search begins; null at the end
+   * Finds matching sales in the rows below `before`, newest first. It reads at most `rowsMax` rows.
+   * @returns the sales, and the value of `before` for the next call, which is null if all rows have been read
    */
   search(
     matcher: SaleMatcher,
@@ -349,14 +352,14 @@ function itemCategory({ pool, categoryIndex }: SaleItem): CategorySpec {
   return pool.spec.categories[categoryIndex]!;
 }
 
-/** The id of a sale: slot and index, for example 2.1, unless it has a name. */
+/** Returns the id of a sale. For an online sale this is its slot and index, for example 2.1. */
 export function saleId({ name, slot, index }: NewSale): string {
   return name ?? `${slot}.${index}`;
 }
 
 type Items = Pick<NewSale, 'items'>;
 
-/** The tickets that were not given back, by their indexes in the sale. */
+/** Returns the indexes of the sale's tickets that have not been refunded. */
 export function placesLeft({ returned }: Sale): number[] {
   return returned.flatMap((gone, place) => (gone ? [] : [place]));
 }
@@ -367,7 +370,7 @@ export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
   return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
 }
 
-/** Only these tickets of a sale, by their indexes in it. */
+/** Returns the items of a sale reduced to the tickets with these indexes. */
 export function selectTickets({ items }: Items, places: readonly number[]): Items {
   const wanted = new Set(places);
   let first = 0;
@@ -402,7 +405,7 @@ function itemsTotal(items: readonly SaleItem[]): number {
   return items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
 }
 
-/** The first answer to the buy, marked if the sale was voided since. */
+/** Returns the original result of the buy, marked as `voided` if the sale has been refunded since. */
 export function saleResult(sale: NewSale & { readonly status?: Status }): CommandResult {
   return {
     ok: true,
@@ -429,9 +432,10 @@ export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
 }
 
 /**
- * Everything that screens and printers show of a sale.
- * @param undone how its tickets were given back, oldest first
- * @param isUsed whether somebody was admitted with the ticket at this index in the sale
+ * Builds the view of a sale for screens and printers.
+ * @param reversals its refunds and cancellations, oldest first
+ * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
+ * @throws InvariantError if the row is a cancelled request and not a sale
  */
 export function saleView(sale: Sale, undone: readonly Reversal[], isUsed: (place: number) => boolean): SaleView {
   const { requestId, slot, kiosk, clerk, at, status, payment, shift, claims, receipts } = sale;

@@ -4,19 +4,19 @@ import type { RequestId } from '../../shared/commands/fields';
 import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 
-/** A request that was not a sale: its contents and its answer. */
+/** The fingerprint and the result of a request that did not make a sale. */
 export interface Settled {
   readonly slot: Slot;
   readonly asked: string;
   readonly result: CommandResult;
 }
 
-/** Requests with their answers, oldest first. Each is kept for a number of slots. */
+/** Stores the results of requests, oldest first, each for a fixed number of slots. */
 export class SettledTable {
   private index = new RequestIndex();
   private readonly writer = new RowWriter();
 
-  /** @param keptSlots answers older than this are dropped */
+  /** Creates a table that keeps each result for `keptSlots` slots. */
   constructor(
     private readonly keptSlots: number,
     private readonly rows = new Rows(),
@@ -24,7 +24,7 @@ export class SettledTable {
     this.fillIndex();
   }
 
-  /** @param now the slot that is being applied */
+  /** Returns the result of a request, or null if it is unknown or has expired by slot `now`. */
   find(id: RequestId, now: Slot): Settled | null {
     const row = this.index.find(id, (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
@@ -42,7 +42,7 @@ export class SettledTable {
     this.index.add(id, row);
   }
 
-  /** Drops answers that are too old. Called once per slot. */
+  /** Frees the memory of expired results. It is called once per slot. */
   expire(slot: Slot): void {
     if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).whole() + this.keptSlots < slot)) this.fillIndex();
   }

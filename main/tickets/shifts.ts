@@ -78,7 +78,7 @@ export class Shifts {
     return row === undefined ? null : this.closedAt(row);
   }
 
-  /** Shifts below `before`, newest first. */
+  /** Returns up to `limit` shifts with numbers below `before` (or any number, if it is null), newest first. */
   list(before: number | null, limit: number): readonly ShiftView[] {
     const views: ShiftView[] = [];
     for (let shift = Math.min(this.last, (before ?? this.last + 1) - 1); shift >= 1 && views.length < limit; shift -= 1)
@@ -103,7 +103,7 @@ export class Shifts {
     else listBeside(this.reportedSince, shift, sale);
   }
 
-  /** A sale was cancelled before anybody had its tickets: an open shift no longer counts it. A closed one keeps its report. */
+  /** Removes a cancelled sale from an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
   uncount(shift: number, sale: Trade): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
     else listBeside(this.cancelledSince, shift, sale);
@@ -161,7 +161,7 @@ export class Shifts {
   }
 }
 
-/** Adds a sale to sums beside a Z report. They have the cash as it was paid, rounding included. */
+/** Adds a sale to the adjustments of a Z report. Their cash amounts include rounding. */
 function listBeside(sums: Map<number, SumsByKind>, shift: number, sale: Trade): void {
   sums.set(shift, plus(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
@@ -177,7 +177,7 @@ function plus(sums: SumsByKind, { kind, tickets, takings }: Trade, sign: 1 | -1)
   return { cash: one('cash'), card: one('card'), free: one('free') };
 }
 
-/** The shift is closed or does not exist. */
+/** Refuses a command because its shift is closed or does not exist. */
 export function notOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
   const words = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
   return refused(op, 'no_shift', words);

@@ -39,8 +39,8 @@ interface AskedItem {
 export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly words: MessageFields };
 
 /**
- * The application: it applies the log. The same log gives the same state, results and hash at every kiosk, so it uses no clock, random
- * numbers or locale.
+ * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so it uses
+ * no clock, random numbers or locale.
  */
 export class Tickets implements State {
   readonly clerks: Clerks;
@@ -87,7 +87,7 @@ export class Tickets implements State {
     );
   }
 
-  /** The state after the last applied slot. Later changes are made to copies. */
+  /** Returns a snapshot of the state after the last applied slot. Applying more slots does not affect it. */
   snapshot(): Snapshot {
     const tables: Readonly<Record<TableKind, { freeze(): readonly Uint8Array[] }>> = {
       sales: this.sales,
@@ -152,7 +152,7 @@ export class Tickets implements State {
     return this.time;
   }
 
-  /** When the log next has to tell the time, because sales or holds end; null for never. */
+  /** When the log next needs an entry with the time, so that sales or a hold can end. It is in ms since 1970, or null if never. */
   get deadline(): number | null {
     return this.programme.deadline;
   }
@@ -162,7 +162,7 @@ export class Tickets implements State {
     return this.hashLater()();
   }
 
-  /** @returns a function that gives the state hash of the current slot, even if it is called later */
+  /** Returns a function that computes the state hash of the current slot, even if it is called after more slots are applied. */
   hashLater(): () => string {
     return this.chain.later();
   }
@@ -182,18 +182,18 @@ export class Tickets implements State {
     return results;
   }
 
-  /** The answer to a command if it is already certain; null if the command has to go through the log. */
+  /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
   answer(command: Command): CommandResult | null {
     return this.requests.lookup(command, this.slot) ?? (this.isExpired(command) ? expired(command) : null);
   }
 
-  /** Whether some kiosk may not know this command yet, as far as the log has been applied here. */
+  /** Reports whether a command needs a newer version than the applied log allows, so that some kiosk may not understand it. */
   isTooNew(command: Command): boolean {
     const { since } = findLoggedDefinition(command.op);
     return since !== undefined && since(command as never) > this.version;
   }
 
-  /** In the order they were added. */
+  /** Returns all events in the order in which they were added. */
   events(): readonly EventState[] {
     return this.programme.pools.map((pool) => pool.view());
   }
@@ -236,10 +236,10 @@ export class Tickets implements State {
   }
 
   /**
-   * Fills in what the clerk left out: the first event that is on sale and not over, and its first category. A repeated request means the
-   * same event as before, whatever is on sale now.
-   * @param now ms since 1970
-   * @param before the items of the same request, if it was made before
+   * Fills in the default event and category for items that name none. A retry resolves to the same items as the first attempt, whatever is
+   * on sale now.
+   * @param now the time in ms since 1970
+   * @param before the items of the first attempt, if this is a retry
    */
   resolve(items: readonly AskedItem[], now: number, before: readonly BuyItem[] | null = null): Resolved {
     const resolved: BuyItem[] = [];
@@ -300,9 +300,9 @@ export class Tickets implements State {
   }
 
   /**
-   * A membership change took effect, so the result is `ok` unless the request was answered before. It never expires: an addition may wait
-   * long for its kiosk.
-   * @param changed false if it was chosen while another change was pending
+   * Records the result of a configuration entry. Unlike other commands it never expires, because an addition may wait a long time for the
+   * new kiosk to catch up.
+   * @param changed false if the entry was chosen while another change was pending, and so has no effect
    */
   private configure(slot: Slot, { command }: ConfigurationEntry, changed: boolean): CommandResult {
     const known = this.requests.lookup(command, slot);
@@ -313,19 +313,19 @@ export class Tickets implements State {
     return result;
   }
 
-  /** A repeated request gets the first answer and changes nothing. A request too old to be known is refused. */
+  /** Applies a command at most once. A repeat gets the original result, and a request that is too old to deduplicate is refused. */
   private once(slot: Slot, index: number, command: Command): CommandResult {
-    // Their repeats change nothing, and they must not expire: a kiosk may be cut off for days.
+    // These two are idempotent, and they must not expire, because a kiosk may be offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const known = this.requests.lookup(command, slot);
     if (known !== null) return { ...known, duplicate: true };
     const result = this.isExpired(command) ? expired(command) : this.applyCommand(command, slot, index);
-    // A sale needs no second record: `lookup` finds it among the sales. `lent` is no answer.
+    // A sale needs no stored result, because `lookup` finds it among the sales. `lent` is not final: the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
     return result;
   }
 
-  /** The tables keep the log's time. The clock of the kiosk where the command was made may be wrong. */
+  /** Runs a command's handler with the log's time, because the clock of the kiosk that issued the command may be wrong. */
   private applyCommand(command: Command, slot: Slot, index: number): CommandResult {
     return findHandler(command).apply(this, { ...command, at: this.time }, slot, index);
   }

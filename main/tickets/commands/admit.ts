@@ -10,21 +10,21 @@ import type { SaleItem } from '../sales';
 import { findTicketIndex } from '../ticketIndex';
 import type { CommandHandler, State } from './handler';
 
-/** A ticket at a gate. */
+/** A ticket as it was scanned at a gate. */
 export type Scanned = Pick<AdmitCommand, 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at'>;
 
 interface Genuine {
   readonly ok: true;
   readonly pool: Pool;
   readonly key: Key;
-  /** Why it is no longer valid; null if it is. */
+  /** The refusal to give if the ticket was refunded or its sale was cancelled; null if it is valid. */
   readonly returned: Refused | null;
-  /** What the gate is told about it. */
+  /** The fields that the response to the gate includes. */
   readonly told: Pick<AdmitResult, 'check' | 'unreported'>;
   readonly last: LastAdmission | null;
 }
 
-/** A ticket lets one person in, whoever scans it where: the log decides who was first. */
+/** Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. */
 export const admit: CommandHandler<AdmitCommand> = {
   fingerprint: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
 
@@ -41,7 +41,7 @@ export const admit: CommandHandler<AdmitCommand> = {
     } else {
       if (action === 'out' && pool.spec.reentry !== true)
         return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
-      // After a refund its place stays taken because somebody used it, and whoever is inside can still leave.
+      // A used ticket that was refunded keeps its number out of sale, so its admission can't be undone. Its holder can still leave.
       if (action === 'undo' && returned !== null) return returned;
       if (last?.standing !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
       if (action === 'undo' && command.manager !== true) {
@@ -57,19 +57,19 @@ export const admit: CommandHandler<AdmitCommand> = {
   },
 };
 
-/** Whether somebody would be let in with this ticket. */
+/** Checks whether a scan would be admitted, without changing anything. */
 export function checkAtGate(state: State, scanned: Scanned): ({ readonly ok: true } & Genuine['told']) | Refused {
   const ticket = genuine(state, scanned);
   if (!ticket.ok) return ticket;
   return refusalAtGate(state, ticket, scanned) ?? { ok: true, ...ticket.told };
 }
 
-/** The ticket, if it was ever sold. */
+/** Looks up a scanned ticket, and refuses it if it was never sold. */
 function genuine(state: State, scanned: Scanned): Genuine | Refused {
   const { sale: id, event, number, secret = 0 } = scanned;
   const sale = state.sales.reported({ sale: id, secret }) ?? state.sales.find(id);
   if (sale === null) return unreported(state, scanned);
-  // Signed, but by somebody who does not know the sale.
+  // The code has a valid signature, but whoever made it did not know the sale's secret.
   if (sale.secret !== secret) return refused('admit', 'bad_code', messageFields('ticket_forged', id));
   const item = sale.items.find(({ pool, tickets }) => pool.spec.id === event && tickets.includes(number));
   if (item === undefined) return refused('admit', 'unknown_sale', messageFields('not_of_sale', id, number, event));
@@ -79,7 +79,10 @@ function genuine(state: State, scanned: Scanned): Genuine | Refused {
   return { ok: true, pool: item.pool, key, returned, told: { check: categoryToCheck(item) }, last: state.admissions.find(key) };
 }
 
-/** The ticket, if its number is lent under the name of its sale. The log does not know its secret yet: only its signature counts. */
+/**
+ * Looks up a ticket that was sold offline and is not reported yet. Its number must be in the reserve that its sale id refers to. The log
+ * does not know the sale's secret yet, so the code's signature is the only proof.
+ */
 function unreported(state: State, { sale, event, number }: Scanned): Genuine | Refused {
   const reserve = state.reserves.get(reserveOfSale(sale));
   if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
@@ -89,17 +92,20 @@ function unreported(state: State, { sale, event, number }: Scanned): Genuine | R
   return { ok: true, pool, key, returned: null, told: { check: null, unreported: true }, last: state.admissions.find(key) };
 }
 
-/** An unreported sale has no row, so its tickets are admitted by event and number. These keys lie above the rows of all sales. */
+/**
+ * Returns the admission key of a ticket whose sale is not reported yet. Such a sale has no row, so the key is derived from the event and
+ * the ticket number, in a range above all row numbers.
+ */
 export function unreportedKey({ programme }: State, event: string, number: number): Key {
   return { sale: 2 ** 31 + programme.ids.indexOf(event) * MAX_CAPACITY + number, place: 0 };
 }
 
-/** Whether a gate has let somebody in with this lent number. */
+/** Reports whether a gate has admitted somebody with this number while its sale was not reported yet. */
 export function wasAdmittedUnreported(state: State, event: string, number: number): boolean {
   return state.admissions.find(unreportedKey(state, event, number)) !== null;
 }
 
-/** Why nobody is let in with this ticket; null if somebody is. */
+/** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
 function refusalAtGate(state: State, { pool, returned, last }: Genuine, { event, number, gate, at }: Scanned): Refused | null {
   if (returned !== null) return returned;
   const { spec, cancelled } = pool;
@@ -112,7 +118,7 @@ function refusalAtGate(state: State, { pool, returned, last }: Genuine, { event,
   return { ...refused('admit', 'already_used', messageFields('used_before', number, event, first.kiosk)), first };
 }
 
-/** Who was admitted with another valid ticket of a number that was sold twice. There is only one place. */
+/** If a number was sold twice, returns the admission of whichever valid ticket with that number was used. Only one person may enter. */
 function otherHolder({ reserves, sales, admissions }: State, event: string, number: number): LastAdmission | null {
   const ids = reserves.alarms.flatMap(({ note }) =>
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
@@ -125,7 +131,10 @@ function otherHolder({ reserves, sales, admissions }: State, event: string, numb
   return null;
 }
 
-/** The name of a category whose tickets not everybody may use; null for the first one, which has the full price. */
+/**
+ * Returns the name of the ticket's category if the gate should check eligibility (for example, Student). Returns null for the first
+ * category, which is the full price.
+ */
 function categoryToCheck({ pool, categoryIndex }: SaleItem): string | null {
   const full = pool.spec.categories.findIndex(({ retired }) => !retired);
   return categoryIndex > full ? pool.spec.categories[categoryIndex]!.name : null;

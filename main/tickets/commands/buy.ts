@@ -11,9 +11,9 @@ import { notOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
 import { recall, tooFew } from './recall';
 
-/** All items or none. Two kiosks may want the last ticket: the order of the log decides. */
+/** Sells all of the items or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
 export const buy: CommandHandler<BuyCommand> = {
-  // With another payment it is still the same sale: the first answer says how it was paid.
+  // The payment is left out: a retry with another payment is still the same sale, and gets the original result.
   fingerprint: ({ items }) => [items],
 
   apply(state, command, slot, index) {
@@ -63,17 +63,17 @@ export const buy: CommandHandler<BuyCommand> = {
   },
 };
 
-/** What a buy asks for, at today's prices. */
+/** The items of a buy, resolved to pools and current prices. */
 interface Order {
   /** Number of tickets of each event. */
   readonly wanted: ReadonlyMap<Pool, number>;
-  /** One per item. */
+  /** One line for each item of the buy. */
   readonly lines: readonly Omit<SaleItem, 'tickets'>[];
-  /** Cents. */
+  /** The total price in cents. */
   readonly total: number;
 }
 
-/** Refused if something in it is not on sale. */
+/** Resolves the items of a buy, and refuses it if an event or a category is not on sale. */
 export function resolveOrder({ programme }: State, command: BuyCommand): Order | Refused {
   const wanted = new Map<Pool, number>();
   const lines: Omit<SaleItem, 'tickets'>[] = [];
@@ -93,14 +93,14 @@ export function resolveOrder({ programme }: State, command: BuyCommand): Order |
   return { wanted, lines, total };
 }
 
-/** How a buy is paid. Refused if the customer was told another total. */
+/** Computes the payment of a buy, and refuses it if the customer was quoted a different total. */
 export function paymentFor({ expects, payment }: BuyCommand, total: number, currency: string): Paid | Refused {
   if (expects !== undefined && expects !== total)
     return refused('buy', 'price_changed', messageFields('price_changed', total, expects, currency));
   return pay('buy', payment, total, currency);
 }
 
-/** How a total is paid, or why it can't be. */
+/** Computes the change and rounding for a total in cents, and refuses a payment that does not cover it. */
 export function pay(op: Command['op'], payment: Payment | undefined, total: number, currency: string): Paid | Refused {
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
   if (kind === 'free' && total > 0) return refused(op, 'not_paid', messageFields('not_free', total, currency));

@@ -10,8 +10,8 @@ import type { CommandHandler } from './handler';
 import { isUsed, takeBack, uncount } from './takeBack';
 
 /**
- * If the request was not sold yet, it is refused for ever. If it was, its tickets go back, unless they may be in a
- * customer's hand.
+ * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
+ * to the pool, unless they may already have been handed to a customer.
  */
 export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
@@ -50,7 +50,7 @@ export const cancel: CommandHandler<CancelCommand> = {
   },
 };
 
-/** The request that a command cancels; null for none. */
+/** Returns the id of the request that a command cancels, or null if it is not a `cancel`. */
 export function cancelledBy(command: Command): RequestId | null {
   return command.op === 'cancel' ? command.target : null;
 }

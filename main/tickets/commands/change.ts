@@ -4,9 +4,9 @@ import { refused, withdrawn } from '../refusals';
 import type { CommandHandler } from './handler';
 import { lent } from './recall';
 
-/** The leader has decided what becomes of the change; the log carries its answer. */
+/** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
-  // A kiosk's id is its identity, and each kiosk fills in the address that it knows: with another one it is the same addition.
+  // The address of an added kiosk is left out, because each kiosk fills in the address that it knows, and a retry may differ.
   fingerprint: ({ change: what }) => [what.kind, what.kiosk, ...(what.kind === 'address' ? [what.host, what.port] : [])],
 
   apply({ reserves, now }, { change: { kind, kiosk }, outcome }, slot) {

@@ -4,9 +4,9 @@ import { messageFields } from '../../../shared/i18n/messages';
 import { refused } from '../refusals';
 import type { CommandHandler } from './handler';
 
-/** A site that has clerks always keeps an active one who can manage the others. */
+/** Adds or changes a clerk. Once a site has clerks, it always keeps at least one active manager. */
 export const clerk: CommandHandler<ClerkCommand> = {
-  // The same PIN has another salt each time.
+  // The PIN's hash is left out, because a retry hashes the same PIN with a new salt.
   fingerprint: ({ action }) => [{ ...action, pin: action.pin !== undefined }],
 
   apply({ clerks }, { action }, slot) {

@@ -6,7 +6,7 @@ import type { PaperTable } from '../sales';
 import { findTicketIndex } from '../ticketIndex';
 import type { CommandHandler } from './handler';
 
-/** The paper is there or certainly not, whatever has become of the sale since. */
+/** Records that tickets were printed, or releases their claims if they certainly were not. It also applies to refunded sales. */
 export const confirm = {
   fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
@@ -15,7 +15,7 @@ export const confirm = {
     const places = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (sale === null || places.includes(-1)) return unknownSale('confirm', id);
     if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
-    // No printer was given a ticket that nobody claimed.
+    // A ticket without a claim can't have been sent to a printer.
     if (places.some((place) => sale.claims[place] === 0)) return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
     for (const [index, place] of places.entries()) {
       if (missing === undefined) sales.confirm(sale, place);

@@ -7,9 +7,9 @@ import { Pool } from '../pool';
 import { refused, unknownCategory, unknownEvent } from '../refusals';
 import type { CommandHandler } from './handler';
 
-/** Events that a site can have, those that are over counted. */
+/** The maximum number of events of a site, including past ones. */
 const MAX_EVENTS = 1_000;
-/** Categories that an event can have had. */
+/** The maximum number of categories of an event, including retired ones. */
 const MAX_CATEGORIES = 200;
 
 export const event: CommandHandler<EventCommand> = {
@@ -52,7 +52,7 @@ export const event: CommandHandler<EventCommand> = {
 
 type Changed = Extract<EventCommand['action'], { kind: 'change' }>;
 
-/** All of it or nothing. */
+/** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
 function change(pool: Pool, action: Changed, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
   const { smallest } = pool;

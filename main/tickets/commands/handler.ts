@@ -12,7 +12,7 @@ import type { Shifts } from '../shifts';
 
 /** The tables that commands read and change. */
 export interface State {
-  /** Null before slot 1, which has no commands. */
+  /** The site's currency, time zone and place. It is null only before slot 1, which has no commands. */
   readonly locality: Locality | null;
   /** The log's time, in ms since 1970. It never goes back. */
   readonly now: number;
@@ -28,10 +28,13 @@ export interface State {
   isMember(incarnation: string): boolean;
 }
 
-/** What a command in the log means. */
+/** Implements one kind of command in the state machine. */
 export interface CommandHandler<C> {
-  /** What it asks for, without who asked, where and when. A request with the same id and other contents is refused. */
+  /** Returns the fields that make two commands the same request. A command that reuses an id with another fingerprint is refused. */
   fingerprint(command: C): readonly unknown[];
-  /** Changes the state, or refuses and changes nothing. @param index place of the command in its slot, from 1 */
+  /**
+   * Changes the state, or refuses the command and changes nothing.
+   * @param index the position of the command in its batch, starting at 1
+   */
   apply(state: State, command: C, slot: Slot, index: number): CommandResult;
 }

@@ -5,11 +5,11 @@ import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
 import type { CommandHandler } from './handler';
 import { recall, tooFew } from './recall';
 
-/** Holds that an event can have at a time. */
+/** The maximum number of holds that an event can have at the same time. */
 const MAX_HOLDS = 200;
 
 export const hold: CommandHandler<HoldCommand> = {
-  // A repeat may read `18:30` as another day.
+  // The end time is left out, because a retry may resolve a time such as `18:30` to another day.
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
 
   apply(state, command, slot, index) {

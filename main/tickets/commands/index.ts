@@ -15,7 +15,7 @@ import { importSale, settle } from './settle';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
 
-/** What takes more than a few lines has a file of its own. */
+/** The handler of each command. The compiler checks that none is missing. */
 const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
   admit,
   buy,

@@ -2,7 +2,7 @@ import type { LendCommand } from '../../../shared/commands/lend';
 import { numbersOfReserve } from '../reserves';
 import type { CommandHandler } from './handler';
 
-/** Only a member gets a reserve, and one at a time. */
+/** Lends a reserve to a kiosk. Only members get one, and each holds at most one at a time. */
 export const lend: CommandHandler<LendCommand> = {
   fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {

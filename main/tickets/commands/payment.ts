@@ -7,7 +7,10 @@ import { notOpen } from '../shifts';
 import { pay } from './buy';
 import type { CommandHandler } from './handler';
 
-/** The report of a closed shift never changes, and a refund gives back what was paid. So it is corrected before both. */
+/**
+ * Corrects the payment of a sale. This is allowed only while its shift is open and nothing is refunded, because the report of a closed
+ * shift never changes, and a refund uses the recorded payment.
+ */
 export const payment: CommandHandler<PaymentCommand> = {
   fingerprint: ({ sale, payment: how }) => [sale, how],
 

@@ -6,8 +6,8 @@ import { findTicketIndex } from '../ticketIndex';
 import type { CommandHandler } from './handler';
 
 /**
- * Only tickets of a live sale are claimed, and each claim is counted, whatever becomes of the page. A receipt says
- * what was paid once, whatever became of the sale.
+ * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out. Only valid tickets can be claimed,
+ * but a receipt can also be printed after a refund.
  */
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
@@ -20,7 +20,7 @@ export const print = {
     const places = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (places.includes(-1)) return unknownSale('print', id);
     if (places.some((place) => sale.returned[place])) return refunded('print', sale);
-    // The sale is read anew each time: one command may claim a ticket twice.
+    // Read the sale again for each claim, because one command may name the same ticket twice.
     const copies = places.map((place) => sales.claim(sales.find(id)!, place));
     return { ok: true, op: 'print', sale: id, copies, slot };
   },

@@ -9,14 +9,14 @@ import type { State } from './handler';
 /** A command that may have to recall reserves. */
 export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' }>;
 
-/** A command wants n tickets of an event, and this many are available to it without a recall. */
+/** A command's demand for `n` tickets of an event, of which `available` can be had without recalling reserves. */
 export interface Demand {
   readonly pool: Pool;
   readonly n: number;
   readonly available: number;
 }
 
-/** Why there are too few tickets, even with all reserves that may still come back; null if there are enough. */
+/** Returns a refusal if there are too few tickets even after recalling all reachable reserves, or null if there are enough. */
 export function tooFew(state: State, { op, without = [] }: Recalling, { pool, n, available }: Demand): Refused | null {
   if (n <= available) return null;
   const { id, name } = pool.spec;
@@ -35,7 +35,7 @@ export function tooFew(state: State, { op, without = [] }: Recalling, { pool, n,
   return { ...refused(op, 'not_enough', words), remaining };
 }
 
-/** Recalls the reserves that these demands need. @returns the result `lent`; null if they need none */
+/** Recalls the reserves that are needed to meet the demands, and returns the result `lent`. Returns null if no recall is needed. */
 export function recall(state: State, { op }: Recalling, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;

@@ -16,7 +16,7 @@ import { isUsed } from './takeBack';
 /** Notes that somebody has to act on. */
 const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);
 
-/** The tickets are in customers' hands, so no sale is refused. A repeat changes nothing. */
+/** Records the offline sales of a reserve. No sale is refused, because customers already hold the tickets. It is idempotent. */
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
@@ -44,7 +44,7 @@ export const importSale: CommandHandler<ImportCommand> = {
   },
 };
 
-/** Enters a sale from a reserve with its own time, clerk, shift and prices, unless the log has it. */
+/** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
 function enter(state: State, made: ReserveSale, slot: Slot, index: number): Report {
   const { sales, programme, shifts, reserves } = state;
   if (sales.reported(made) !== null) return { sales: [], notes: [] };
@@ -55,7 +55,8 @@ function enter(state: State, made: ReserveSale, slot: Slot, index: number): Repo
     return { sales: [], notes: [note] };
   }
 
-  // Gates have admitted these tickets by their numbers. A number that was written off may be on another kiosk's ticket by now.
+  // Gates have recorded admissions under these tickets' numbers, which must be moved to the sale. Skip a number that was written off and
+  // lent again, because its admission belongs to another kiosk's ticket.
   const reserve = reserves.get(reserveOfSale(made.sale));
   const keys = made.items.flatMap(({ event, tickets }) =>
     tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
@@ -88,7 +89,7 @@ function enter(state: State, made: ReserveSale, slot: Slot, index: number): Repo
   return { sales: [{ sale: name, requestId: made.requestId, items: soldItems(sale), total }], notes };
 }
 
-/** The request id under which a sale is entered: its own, unless something else has taken effect under it. */
+/** Chooses the request id under which an offline sale is recorded. This is its own id, unless another command has already used it. */
 function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot, index: number): { requestId: string; notes: Note[] } {
   const { requestId, kiosk, clerk } = made;
   const spareId = `reserve:${sale}:${made.secret}`;
@@ -97,7 +98,8 @@ function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot,
   if (earlier.status === 'never' || earlier.status === 'cancelled')
     return { requestId: spareId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = saleId(earlier);
-  // The request had left the kiosk before it was cut off, and the kiosk gave it up. It is cancelled here, because a `cancel` could expire.
+  // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
+  // too, it is cancelled here, because a separate `cancel` command could expire.
   const wasGivenUp = made.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(made));
   const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
@@ -105,8 +107,8 @@ function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot,
 }
 
 /**
- * Marks a number as sold. It is in its reserve, unless that was written off or lost in a recovery.
- * @returns another sale that has the number, or null
+ * Marks a number as sold. Normally it is in its reserve, unless the reserve was written off or lost in a recovery.
+ * @returns another sale that has the same number, or null
  */
 function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   const { sales, reserves, programme } = state;

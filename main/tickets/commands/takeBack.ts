@@ -10,7 +10,7 @@ export function isUsed({ admissions }: State, { row }: Sale, place: number): boo
   return admissions.find({ sale: row, place }) !== null;
 }
 
-/** Marks tickets as given back, by their indexes in the sale. The places of used ones stay taken, the others return to the pool. */
+/** Reverses the sale of some tickets, given by their indexes in the sale. Unused numbers return to the pool; used ones stay taken. */
 export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly number[], command: CancelCommand | VoidCommand): void {
   const { sales, shifts, undone } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
@@ -23,7 +23,7 @@ export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly 
   undone.add({ sale: sale.row, places, status, afterClose, slot, at, kiosk, clerk, approver, reason });
 }
 
-/** Takes a cancelled sale out of its shift. */
+/** Removes a cancelled sale from the totals of its shift. */
 export function uncount({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
   const { kind } = sale.payment;
   const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);

@@ -10,7 +10,7 @@ import { findTicketIndex } from '../ticketIndex';
 import type { CommandHandler } from './handler';
 import { isUsed, takeBack } from './takeBack';
 
-/** The money comes from the drawer of whoever gives it back, whichever it went into. */
+/** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, whichever drawer received it. */
 export const voidSale: CommandHandler<VoidCommand> = {
   fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
 

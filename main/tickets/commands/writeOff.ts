@@ -5,7 +5,10 @@ import { numbersOfReserve } from '../reserves';
 import { wasAdmittedUnreported } from './admit';
 import type { CommandHandler } from './handler';
 
-/** A reserve sells its lowest number first, so all numbers above the last sold one are unsold. A second write-off may free more. */
+/**
+ * Writes off the reserve of a lost kiosk. A reserve sells its lowest number first, so all numbers above the last one sold are freed. A
+ * second write-off may free more.
+ */
 export const writeOff: CommandHandler<WriteOffCommand> = {
   fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
   apply(state, { reserve: id, soldUpTo }, slot) {
@@ -18,10 +21,10 @@ export const writeOff: CommandHandler<WriteOffCommand> = {
       if (isStolen || tickets.length === 0) continue;
       const given = soldUpTo.filter((one) => one.event === event);
       const upTo = given.length === 1 ? given[0]!.upTo : undefined;
-      // A number below the reserve is probably a count of tickets.
+      // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
       if (upTo === undefined || (upTo > 0 && upTo < first))
         return refused('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
-      // The gates may know better than the operator.
+      // A number that a gate has admitted was sold, whatever the operator says.
       lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
     }
     const freed = state.reserves.end(
