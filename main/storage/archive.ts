@@ -165,7 +165,7 @@ export class Archive {
     const file = this.sealed.find(({ first, last }) => first <= to && to <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : cutBack(entries.slice(0, to - file.first + 1), bytes);
+    return entries === null ? [] : cut(entries.slice(0, to - file.first + 1).reverse(), bytes).toReversed();
   }
 
   /**
@@ -296,6 +296,7 @@ async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
   for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at, bytes.length - at, null)).bytesWritten;
 }
 
+/** Returns the first entries that fit into `bytes`, but at least one. */
 function cut(entries: readonly AppliedEntry[], bytes: number): readonly AppliedEntry[] {
   let sum = 0;
   const end = entries.findIndex((entry, index) => {
@@ -303,17 +304,6 @@ function cut(entries: readonly AppliedEntry[], bytes: number): readonly AppliedE
     return sum > bytes && index > 0;
   });
   return end === -1 ? entries : entries.slice(0, end);
-}
-
-function cutBack(entries: readonly AppliedEntry[], bytes: number): readonly AppliedEntry[] {
-  let sum = 0;
-  let start = entries.length;
-  while (start > 0) {
-    sum += JSON.stringify(entries[start - 1]).length;
-    if (sum > bytes && start < entries.length) break;
-    start -= 1;
-  }
-  return entries.slice(start);
 }
 
 function digits(slot: Slot): string {

@@ -37,11 +37,8 @@ export async function quarantine(folder: string): Promise<string> {
   const base = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(base, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(base)).length + 1;
-  let aside = path.join(base, String(number));
-  while ((await fileSize(aside)) !== null) {
-    number += 1;
-    aside = path.join(base, String(number));
-  }
+  while ((await fileSize(path.join(base, String(number)))) !== null) number += 1;
+  const aside = path.join(base, String(number));
   await mkdir(aside, { mode: FOLDER_MODE });
   for (const name of names) await rename(path.join(folder, name), path.join(aside, name));
   await syncFolder(aside);

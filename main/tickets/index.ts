@@ -1,10 +1,10 @@
+export { commandFingerprint } from './commands';
 export { cancelledBy } from './commands/cancel';
 export type { Recalling } from './commands/recall';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger } from './ledger';
-export type { Refused } from './refusals';
-export { unknownEvent } from './refusals';
-export { commandFingerprint, EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
+export { type Refused, unknownEvent } from './refusals';
+export { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleScan';
 export { needsPrinting, saleId } from './sales';

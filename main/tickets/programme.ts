@@ -28,15 +28,13 @@ export class Programme {
    * open event, and then to the next event.
    */
   preset(now: number): Pool | undefined {
-    const byId = (pools: readonly Pool[]) =>
-      this.get(
-        byDate(
-          pools.map(({ spec }) => spec),
-          now,
-        )[0]?.id ?? '',
-      );
+    const next = (pools: readonly Pool[]) =>
+      byDate(
+        pools.map((pool) => ({ ...pool.spec, pool })),
+        now,
+      )[0]?.pool;
     const onSale = this.pools.filter((pool) => pool.open);
-    return byId(onSale.filter(({ left }) => left > 0)) ?? byId(onSale) ?? byId(this.pools);
+    return next(onSale.filter(({ left }) => left > 0)) ?? next(onSale) ?? next(this.pools);
   }
 
   add(pool: Pool): void {

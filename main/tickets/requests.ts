@@ -3,9 +3,7 @@ import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
-import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
-import { findHandler } from './commands';
 import { cancelledBuy, reused, withdrawn } from './refusals';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
 import type { SettledTable } from './settled';
@@ -25,6 +23,7 @@ export class Requests {
     private readonly sales: Sales,
     readonly lasting: SettledTable,
     readonly refusals: SettledTable,
+    private readonly fingerprint: (command: Command) => string,
   ) {}
 
   /**
@@ -42,7 +41,7 @@ export class Requests {
     }
     const settled = this.settled(requestId, slot);
     if (settled === null) return null;
-    return settled.asked === commandFingerprint(command) ? settled.result : reused(command);
+    return settled.asked === this.fingerprint(command) ? settled.result : reused(command);
   }
 
   /** The items of the buy with this id, if the log has it. */
@@ -68,11 +67,6 @@ export class Requests {
       `request ${requestId} takes effect a second time`,
     );
     const table = command.op === 'change' && result.ok ? this.lasting : this.refusals;
-    table.add(slot, requestId, commandFingerprint(command), result);
+    table.add(slot, requestId, this.fingerprint(command), result);
   }
-}
-
-/** Returns what a command asks for, as text. Two commands that mean the same have the same text. */
-export function commandFingerprint(command: Command): string {
-  return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }

@@ -46,13 +46,13 @@ export class Rows {
   }
 
   /** Appends a copy of the first `length` bytes and returns the new row's number. @throws InvariantError if the row is too long */
-  add(fingerprint: Uint8Array, length: number): number {
+  add(bytes: Uint8Array, length: number): number {
     invariant(length <= ROW_BYTES_MAX, `a row of ${length} bytes is too long`);
     let chunk = this.chunks.at(-1);
     if (chunk === undefined || chunk.used + LENGTH_BYTES + length > chunk.bytes.length) chunk = this.open();
     chunk.view.setUint16(chunk.used, length);
     const start = chunk.used + LENGTH_BYTES;
-    chunk.bytes.set(fingerprint.subarray(0, length), start);
+    chunk.bytes.set(bytes.subarray(0, length), start);
     noteStart(chunk, start);
     chunk.used = start + length;
     this.next += 1;

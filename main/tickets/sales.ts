@@ -269,7 +269,7 @@ export class Sales {
   }
 
   private write(sale: NewSale, status: Status): void {
-    const numbers = sale.items.reduce((sum, { tickets }) => sum + tickets.length, 0);
+    const numbers = countTickets(sale);
     const { writer } = this;
     const index = sale.name === undefined ? sale.index : sale.index | NAMED;
     writer.begin().whole(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).whole(sale.at).u32(sale.remaining);
@@ -320,7 +320,7 @@ export class Sales {
       const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
       return { pool, categoryIndex, price, tickets };
     });
-    const payment = computePaid(kind, given, itemsTotal(items), this.currency());
+    const payment = computePaid(kind, given, totalPrice({ items }), this.currency());
     return {
       row,
       requestId,
@@ -398,10 +398,6 @@ export function countTickets({ items }: Items): number {
 
 /** The total in cents. */
 export function totalPrice({ items }: Items): number {
-  return itemsTotal(items);
-}
-
-function itemsTotal(items: readonly SaleItem[]): number {
   return items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
 }
 
@@ -437,7 +433,7 @@ export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
  * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
-export function saleView(sale: Sale, undone: readonly Reversal[], isUsed: (place: number) => boolean): SaleView {
+export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (place: number) => boolean): SaleView {
   const { requestId, slot, kiosk, clerk, at, status, payment, shift, claims, receipts } = sale;
   invariant(status !== 'never', `request ${requestId} was never sold`);
   let place = 0;
@@ -472,9 +468,9 @@ export function saleView(sale: Sale, undone: readonly Reversal[], isUsed: (place
     payment,
     shift,
     receipts,
-    undone: undone.map(({ places, at: undoneAt, slot: undoneIn, kiosk: where, clerk: who, approver, reason }) => {
+    undone: reversals.map(({ places, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, places);
-      return { at: undoneAt, slot: undoneIn, kiosk: where, clerk: who, approver, reason, total: totalPrice(part), items: soldItems(part) };
+      return { at, slot, kiosk, clerk, approver, reason, total: totalPrice(part), items: soldItems(part) };
     }),
     items,
   };

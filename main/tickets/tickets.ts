@@ -12,7 +12,7 @@ import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, to
 import type { Bootstrap, ConfigurationEntry, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
-import { findHandler } from './commands';
+import { commandFingerprint, findHandler } from './commands';
 import { checkAtGate, type Scanned } from './commands/admit';
 import { change } from './commands/change';
 import type { State } from './commands/handler';
@@ -84,6 +84,7 @@ export class Tickets implements State {
       this.sales,
       new SettledTable(Number.POSITIVE_INFINITY, rows('lasting')),
       new SettledTable(REFUSALS_KEPT_SLOTS, rows('refusals')),
+      commandFingerprint,
     );
   }
 

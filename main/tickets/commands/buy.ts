@@ -36,8 +36,8 @@ export const buy: CommandHandler<BuyCommand> = {
       const left = pool.remainingIn(categoryIndex);
       if (left === null) continue;
       const { name } = pool.spec.categories[categoryIndex]!;
-      const n = command.items.reduce((sum, item, place) => {
-        const line = lines[place]!;
+      const n = command.items.reduce((sum, item, position) => {
+        const line = lines[position]!;
         return line.pool === pool && line.categoryIndex === categoryIndex ? sum + item.n : sum;
       }, 0);
       if (left === 0) return refused('buy', 'sold_out', messageFields('category_sold_out', name, pool.spec.name));
@@ -54,7 +54,7 @@ export const buy: CommandHandler<BuyCommand> = {
       held.pool.holds.take(held.hold, wanted.get(held.pool));
       programme.retimed();
     }
-    const items = lines.map((line, place): SaleItem => ({ ...line, tickets: line.pool.take(command.items[place]!.n, line.categoryIndex) }));
+    const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, remaining: items[0]!.pool.left, items };
     sales.add(sale);
     if (shift !== null)

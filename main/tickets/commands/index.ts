@@ -1,4 +1,5 @@
 import type { Command } from '../../../shared/commands';
+import { canonicalJson } from '../../../shared/hash';
 import { admit } from './admit';
 import { buy } from './buy';
 import { cancel } from './cancel';
@@ -37,4 +38,9 @@ const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
 
 export function findHandler({ op }: Command): CommandHandler<Command> {
   return MEANINGS[op];
+}
+
+/** Returns a text that is equal for two commands if they ask for the same thing, whoever issued them, where and when. */
+export function commandFingerprint(command: Command): string {
+  return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
 }

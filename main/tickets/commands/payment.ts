@@ -1,4 +1,5 @@
 import type { PaymentCommand } from '../../../shared/commands/payment';
+import type { Paid } from '../../../shared/domain/payment';
 import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
@@ -25,12 +26,8 @@ export const payment: CommandHandler<PaymentCommand> = {
     const total = totalPrice(sale);
     const paid = pay('payment', command.payment, total, currency);
     if ('ok' in paid) return paid;
-    const trades = [sale.payment, paid].map((one) => ({
-      kind: one.kind,
-      tickets: countTickets(sale),
-      takings: computeTakings(one, total, currency),
-    }));
-    const [before, after] = [trades[0]!, trades[1]!];
+    const toTransaction = (how: Paid) => ({ kind: how.kind, tickets: countTickets(sale), takings: computeTakings(how, total, currency) });
+    const [before, after] = [toTransaction(sale.payment), toTransaction(paid)];
     if (shift !== null && !shifts.holds(shift, before.takings.cash - after.takings.cash))
       return refused('payment', 'not_allowed', messageFields('drawer_short'));
     if (shift !== null) {
