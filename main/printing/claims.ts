@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import type { Reason } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
+import { same, type TicketName } from './jobs';
 import type { PrintJob } from './records';
-import { same, type TicketName } from './ticketNames';
 
 /** A claim that has been sent and has no response yet. It is retried with the same id and tickets. */
 interface Claim {

@@ -2,8 +2,8 @@ import type { PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
+import { ticketMark } from './jobs';
 import type { PrintJob } from './records';
-import { ticketMark } from './ticketNames';
 
 /** Tickets of a sale are confirmed together, unless one of them takes longer than this. */
 const CONFIRM_MS = 2_000;

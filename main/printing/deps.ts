@@ -3,9 +3,9 @@ import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
+import type { TicketName } from './jobs';
 import type { PrintJob, SavedQueue } from './records';
 import type { Spooler } from './spooler';
-import type { TicketName } from './ticketNames';
 
 export interface QueueDeps {
   readonly kiosk: number;

@@ -5,10 +5,9 @@ import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { isWritten, writePdf } from './folder';
-import { Jobs } from './jobs';
+import { holds, isSettled, isVoid, Jobs, type TicketName } from './jobs';
 import { Printers } from './printers';
 import type { PrintJob, Records } from './records';
-import { holds, isSettled, isVoid, type TicketName } from './ticketNames';
 
 /** How often the spooler is asked while it has jobs, and while it has none. */
 const BUSY_MS = 250;

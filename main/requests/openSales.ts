@@ -4,7 +4,7 @@ import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '..
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
-import { holds } from '../printing/ticketNames';
+import { holds } from '../printing/jobs';
 import { LISTED_MAX } from './unprintedSales';
 
 /** The list is updated at most this often. */

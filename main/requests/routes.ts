@@ -15,7 +15,7 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
 import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
-import { holds, type TicketName } from '../printing/ticketNames';
+import { holds, type TicketName } from '../printing/jobs';
 import { writeExport, writeFresh } from '../reports/exportFiles';
 import { runLine } from './consoleLine';
 import type { OpenSales } from './openSales';

@@ -1,11 +1,11 @@
 export { commandFingerprint } from './commands';
-export { cancelledBy } from './commands/cancel';
 export type { Recalling } from './commands/recall';
+export { cancelledBy } from './commands/reversal';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger } from './ledger';
 export { type Refused, unknownEvent } from './refusals';
 export { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
-export { type SaleFacts, SaleMatcher } from './saleScan';
+export { type SaleFacts, SaleMatcher } from './saleRow';
 export { needsPrinting, saleId } from './sales';
 export { Tickets } from './tickets';

@@ -9,9 +9,8 @@ import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/dom
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { paymentFor, resolveOrder } from './commands/buy';
-import { confirm } from './commands/confirm';
 import type { State } from './commands/handler';
-import { print } from './commands/print';
+import { confirm, print } from './commands/print';
 import { cancelledBuy, type Refused, refused, reused } from './refusals';
 import { asPrinted, numbersIn, reserveOfSale, saleName } from './reserves';
 import { type PaperTable, type Sale, saleResult, saleView } from './sales';

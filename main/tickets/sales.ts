@@ -13,8 +13,17 @@ import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
 import { RowReader, Rows, RowWriter } from './rows';
-import { packStatus, RECEIPTS_MAX, ROW, receiptsIn, type Status, statusIn } from './saleRow';
-import { readSaleFacts, type SaleFacts, type SaleMatcher } from './saleScan';
+import {
+  packStatus,
+  RECEIPTS_MAX,
+  ROW,
+  readSaleFacts,
+  receiptsIn,
+  type SaleFacts,
+  type SaleMatcher,
+  type Status,
+  statusIn,
+} from './saleRow';
 
 /** Claims of a ticket are counted up to this number. */
 const CLAIMS_MAX = 63;
@@ -474,4 +483,15 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (pl
     }),
     items,
   };
+}
+
+/** Place of a ticket in its sale, from 0; -1 if it is not one of its tickets. */
+export function findTicketIndex({ items }: Sale, event: string, number: number): number {
+  let place = 0;
+  for (const { pool, tickets } of items) {
+    const at = pool.spec.id === event ? tickets.indexOf(number) : -1;
+    if (at !== -1) return place + at;
+    place += tickets.length;
+  }
+  return -1;
 }

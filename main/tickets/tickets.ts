@@ -16,18 +16,17 @@ import { commandFingerprint, findHandler } from './commands';
 import { checkAtGate, type Scanned } from './commands/admit';
 import { change } from './commands/change';
 import type { State } from './commands/handler';
-import { isUsed, uncount } from './commands/takeBack';
+import { isUsed, uncount } from './commands/reversal';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, type Head, packHead, type TableKind, unpackHead } from './head';
 import { Pool, type PoolSpec } from './pool';
 import { Programme } from './programme';
 import { expired, unknownCategory, unknownEvent } from './refusals';
-import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, Requests } from './requests';
+import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, Requests, SettledTable } from './requests';
 import { Reserves } from './reserves';
 import { Reversals } from './reversals';
 import { Rows } from './rows';
 import { type Sale, Sales, saleView } from './sales';
-import { SettledTable } from './settled';
 import { Shifts } from './shifts';
 
 interface AskedItem {

@@ -7,7 +7,7 @@ import type { Pool } from '../pool';
 import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
 import { numbersIn, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
-import { findTicketIndex } from '../ticketIndex';
+import { findTicketIndex } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 /** A ticket as it was scanned at a gate. */

@@ -2,19 +2,15 @@ import type { Command } from '../../../shared/commands';
 import { canonicalJson } from '../../../shared/hash';
 import { admit } from './admit';
 import { buy } from './buy';
-import { cancel } from './cancel';
 import { change } from './change';
 import { clerk } from './clerk';
-import { confirm } from './confirm';
 import { event } from './event';
 import type { CommandHandler } from './handler';
 import { hold } from './hold';
-import { lend } from './lend';
 import { payment } from './payment';
-import { print } from './print';
-import { importSale, settle } from './settle';
-import { voidSale } from './void';
-import { writeOff } from './writeOff';
+import { confirm, print } from './print';
+import { importSale, lend, settle, writeOff } from './reserve';
+import { cancel, voidSale } from './reversal';
 
 /** The handler of each command. The compiler checks that none is missing. */
 const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {

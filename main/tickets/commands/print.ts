@@ -1,8 +1,10 @@
 import type { CommandResult } from '../../../shared/api/responses';
+import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
-import { notLive, refunded, unknownSale } from '../refusals';
+import { messageFields } from '../../../shared/i18n/messages';
+import { notLive, refunded, refused, unknownSale } from '../refusals';
 import type { PaperTable } from '../sales';
-import { findTicketIndex } from '../ticketIndex';
+import { findTicketIndex } from '../sales';
 import type { CommandHandler } from './handler';
 
 /**
@@ -25,3 +27,22 @@ export const print = {
     return { ok: true, op: 'print', sale: id, copies, slot };
   },
 } satisfies CommandHandler<PrintCommand>;
+
+/** Records that tickets were printed, or releases their claims if they certainly were not. It also applies to refunded sales. */
+export const confirm = {
+  fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
+
+  apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
+    const sale = sales.find(id);
+    const places = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
+    if (sale === null || places.includes(-1)) return unknownSale('confirm', id);
+    if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
+    // A ticket without a claim can't have been sent to a printer.
+    if (places.some((place) => sale.claims[place] === 0)) return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
+    for (const [index, place] of places.entries()) {
+      if (missing === undefined) sales.confirm(sale, place);
+      else if (sale.claims[place] === (missing[index] ?? -1) + 1) sales.unclaim(sale, place);
+    }
+    return { ok: true, op: 'confirm', sale: id, slot };
+  },
+} satisfies CommandHandler<ConfirmCommand>;

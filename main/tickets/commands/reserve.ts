@@ -1,17 +1,64 @@
 import type { Slot } from '../../../shared/ballot';
 import type { ImportCommand } from '../../../shared/commands/import';
+import type { LendCommand } from '../../../shared/commands/lend';
 import type { Report, SettleCommand } from '../../../shared/commands/settle';
+import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import { askedItems, type Note, type ReserveSale } from '../../../shared/domain/reserves';
 import { computeTakings } from '../../../shared/domain/takings';
+import { messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../pool';
-import { asPrinted, reserveOfSale } from '../reserves';
-import { SaleMatcher } from '../saleScan';
-import { countTickets, type Sale, saleId, sameItems, soldItems, totalPrice } from '../sales';
-import { findTicketIndex } from '../ticketIndex';
+import { refused } from '../refusals';
+import { asPrinted, numbersOfReserve, reserveOfSale } from '../reserves';
+import { SaleMatcher } from '../saleRow';
+import { countTickets, findTicketIndex, type Sale, saleId, sameItems, soldItems, totalPrice } from '../sales';
 import { unreportedKey, wasAdmittedUnreported } from './admit';
-import { cancel } from './cancel';
 import type { CommandHandler, State } from './handler';
-import { isUsed } from './takeBack';
+import { cancel, isUsed } from './reversal';
+
+/** Lends a reserve to a kiosk. Only members get one, and each holds at most one at a time. */
+export const lend: CommandHandler<LendCommand> = {
+  fingerprint: ({ incarnation, after }) => [incarnation, after],
+  apply(state, command, slot, index) {
+    const { reserves, now } = state;
+    const { kiosk, incarnation, certificate } = command;
+    const shares = reserves.shares(kiosk, now);
+    if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isNext(command))
+      return { ok: true, op: 'lend', reserve: null, lent: [], slot };
+    const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
+    return { ok: true, op: 'lend', reserve: reserve.id, lent: numbersOfReserve(reserve), slot };
+  },
+};
+
+/**
+ * Writes off the reserve of a lost kiosk. A reserve sells its lowest number first, so all numbers above the last one sold are freed. A
+ * second write-off may free more.
+ */
+export const writeOff: CommandHandler<WriteOffCommand> = {
+  fingerprint: ({ reserve, soldUpTo }) => [reserve, soldUpTo],
+  apply(state, { reserve: id, soldUpTo }, slot) {
+    const reserve = state.reserves.get(id);
+    const isStolen = soldUpTo === 'stolen';
+    if (reserve === undefined || (reserve.state === 'stolen' && !isStolen))
+      return refused('write-off', 'not_allowed', messageFields('unknown_reserve', id));
+    const lastSold = new Map<string, number>();
+    for (const { event, first, tickets } of reserve.items) {
+      if (isStolen || tickets.length === 0) continue;
+      const given = soldUpTo.filter((one) => one.event === event);
+      const upTo = given.length === 1 ? given[0]!.upTo : undefined;
+      // A number below the reserve's range suggests that the operator typed a count instead of a ticket number.
+      if (upTo === undefined || (upTo > 0 && upTo < first))
+        return refused('write-off', 'not_allowed', messageFields('write_off_asks', event, first, tickets.at(-1)!));
+      // A number that a gate has admitted was sold, whatever the operator says.
+      lastSold.set(event, Math.max(upTo, ...tickets.filter((number) => wasAdmittedUnreported(state, event, number))));
+    }
+    const freed = state.reserves.end(
+      reserve,
+      isStolen ? 'stolen' : 'written_off',
+      (event, number) => !isStolen && number > lastSold.get(event)!,
+    );
+    return { ok: true, op: 'write-off', reserve: id, freed, heldBack: numbersOfReserve(reserve), slot };
+  },
+};
 
 /** Notes that somebody has to act on. */
 const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 'request_cancelled']);

@@ -1,0 +1,133 @@
+import type { CommandResult } from '../../../shared/api/responses';
+import type { Slot } from '../../../shared/ballot';
+import type { CancelCommand } from '../../../shared/commands/cancel';
+import type { RequestId } from '../../../shared/commands/fields';
+import type { VoidCommand } from '../../../shared/commands/void';
+import { UNDO_MS } from '../../../shared/constants';
+import { computeRefund, computeTakings } from '../../../shared/domain/takings';
+import { messageFields } from '../../../shared/i18n/messages';
+import type { Command } from '../../log/values';
+import { notLive, refunded, refused, unknownSale } from '../refusals';
+import { reserveOfSale } from '../reserves';
+import { countTickets, findTicketIndex, placesLeft, type Sale, saleId, selectTickets, soldItems, totalPrice } from '../sales';
+import { notOpen } from '../shifts';
+import type { CommandHandler, State } from './handler';
+
+/**
+ * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
+ * to the pool, unless they may already have been handed to a customer.
+ */
+export const cancel: CommandHandler<CancelCommand> = {
+  fingerprint: ({ target }) => [target],
+
+  apply(state, command, slot, index) {
+    const { sales, requests, locality } = state;
+    const { requestId, target, kiosk, clerk, at } = command;
+    const done = (undone: Sale | null): CommandResult => ({
+      ok: true,
+      op: 'cancel',
+      target,
+      sale: undone === null ? null : saleId(undone),
+      items: undone === null ? [] : soldItems(undone),
+      slot,
+    });
+    if (target === requestId) return notCancellable(target);
+    const sale = sales.ofRequest(target);
+    if (sale === null) {
+      const settled = requests.settled(target, slot);
+      if (settled?.result.ok) return notCancellable(target);
+      if (settled === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
+      return done(null);
+    }
+    if (sale.status === 'cancelled' || sale.status === 'never') return done(null);
+    if (sale.status === 'void') return notLive('cancel', sale);
+    if (sale.returned.includes(true)) return refused('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
+    const places = placesLeft(sale);
+    const unseen = sale.receipts === 0 && sale.claims.every((claims, place) => claims === 0 && !isUsed(state, sale, place));
+    if (!unseen) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
+    const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+    if (sale.shift !== null && !state.shifts.holds(sale.shift, cash))
+      return refused('cancel', 'not_allowed', messageFields('refund_short'));
+    takeBack(state, slot, sale, places, command);
+    uncount(state, sale);
+    return done(sale);
+  },
+};
+
+/** Returns the id of the request that a command cancels, or null if it is not a `cancel`. */
+export function cancelledBy(command: Command): RequestId | null {
+  return command.op === 'cancel' ? command.target : null;
+}
+
+/** Only sales can be cancelled. */
+function notCancellable(target: string): CommandResult {
+  return refused('cancel', 'not_allowed', messageFields('not_cancellable', target));
+}
+
+/** Refunds tickets. Cash is paid from the drawer of the clerk who makes the refund, whichever drawer received it. */
+export const voidSale: CommandHandler<VoidCommand> = {
+  fingerprint: ({ sale, tickets = [] }) => [sale, tickets],
+
+  apply(state, command, slot) {
+    const { sales, shifts, locality } = state;
+    const sale = sales.find(command.sale);
+    const reserve = sale === null ? state.reserves.get(reserveOfSale(command.sale)) : undefined;
+    if (reserve !== undefined) return refused('void', 'unknown_sale', messageFields('sale_unreported', command.sale, reserve.kiosk));
+    if (sale === null) return unknownSale('void', command.sale);
+    if (sale.status !== 'live') return notLive('void', sale);
+    const { clerk, kiosk, at } = command;
+    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_MS))
+      return refused('void', 'too_late', messageFields('void_late'));
+    const named = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
+    const places = named === undefined ? placesLeft(sale) : [...new Set(named)];
+    if (places.includes(-1)) return refused('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
+    if (places.some((place) => sale.returned[place])) return refunded('void', sale);
+    const used = places.filter((place) => isUsed(state, sale, place));
+    if (used.length > 0 && command.manager !== true) return refused('void', 'already_used', messageFields('used_refund', command.sale));
+    const part = selectTickets(sale, places);
+    const [left, total] = [totalPrice(selectTickets(sale, placesLeft(sale))), totalPrice(part)];
+    const refund = computeRefund(sale.payment, left, left - total, locality!.currency);
+    const { expects, shift } = command;
+    if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
+      return refused('void', 'price_changed', messageFields('refund_changed', command.sale));
+    if (shift !== undefined && !shifts.isOpen(shift)) return notOpen('void', shift, shifts.view(shift));
+    if (shift !== undefined && !shifts.holds(shift, refund.cash)) return refused('void', 'not_allowed', messageFields('refund_short'));
+    takeBack(state, slot, sale, places, command);
+    if (shift !== undefined) shifts.count(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
+    return {
+      ok: true,
+      op: 'void',
+      sale: saleId(sale),
+      items: soldItems(part),
+      used: soldItems(selectTickets(sale, used)),
+      total,
+      refund,
+      slot,
+    };
+  },
+};
+
+/** Whether somebody was admitted with the ticket at this index in the sale. */
+export function isUsed({ admissions }: State, { row }: Sale, place: number): boolean {
+  return admissions.find({ sale: row, place }) !== null;
+}
+
+/** Reverses the sale of some tickets, given by their indexes in the sale. Unused numbers return to the pool; used ones stay taken. */
+export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly number[], command: CancelCommand | VoidCommand): void {
+  const { sales, shifts, undone } = state;
+  const status = command.op === 'cancel' ? 'cancelled' : 'void';
+  const free = places.filter((place) => !isUsed(state, sale, place));
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, free).items) pool.giveBack(tickets, categoryIndex);
+  sales.giveBack(sale, places, status);
+  const { at, kiosk, clerk, approver = null } = command;
+  const reason = command.op === 'void' ? (command.reason ?? null) : null;
+  const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
+  undone.add({ sale: sale.row, places, status, afterClose, slot, at, kiosk, clerk, approver, reason });
+}
+
+/** Removes a cancelled sale from the totals of its shift. */
+export function uncount({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
+  const { kind } = sale.payment;
+  const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
+  if (sale.shift !== null) shifts.uncount(sale.shift, { kind, tickets: countTickets(sale), takings });
+}

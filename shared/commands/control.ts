@@ -1,0 +1,30 @@
+import { z } from 'zod';
+import type { Definition } from './definition';
+import { offline } from './parsing';
+
+export const stop = {
+  op: 'stop',
+  permission: 'kiosks',
+  request: z.strictObject({ op: z.literal('stop') }),
+  help: [{ use: 'stop', does: 'hand leadership over and leave in order' }],
+  parse: (words) => offline('stop', words),
+  formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
+} as const satisfies Definition;
+
+export const exit = {
+  op: 'exit',
+  permission: 'kiosks',
+  request: z.strictObject({ op: z.literal('exit') }),
+  help: [{ use: 'exit', does: 'a hard kill, as a power cut' }],
+  parse: (words) => offline('exit', words),
+  formatResponse: (_: { readonly ok: true; readonly op: 'exit' }) => 'killed, as by a power cut',
+} as const satisfies Definition;
+
+export const help = {
+  op: 'help',
+  permission: 'clerk',
+  request: z.strictObject({ op: z.literal('help') }),
+  help: [{ use: 'help', does: 'this list' }],
+  parse: (words) => offline('help', words),
+  formatResponse: ({ text }: { readonly ok: true; readonly op: 'help'; readonly text: string }) => text,
+} as const satisfies Definition;
