@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Reason } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
-import { same, type TicketName } from './jobs';
+import { isSameTicket, type TicketRef } from './jobs';
 import type { PrintJob } from './records';
 
 /** A claim that has been sent and has no response yet. It is retried with the same id and tickets. */
@@ -10,7 +10,7 @@ interface Claim {
   readonly requestId: string;
   readonly sale: string;
   readonly clerk: string;
-  readonly tickets: readonly TicketName[];
+  readonly tickets: readonly TicketRef[];
   readonly receipt: true | undefined;
   readonly jobs: readonly string[];
 }
@@ -28,7 +28,7 @@ export class Claims {
   ) {}
 
   /** True while a claim has no response. No new claim is made meanwhile, unless the open one is waiting for the network. */
-  get waits(): boolean {
+  get isWaiting(): boolean {
     return this.due !== undefined;
   }
 
@@ -53,7 +53,7 @@ export class Claims {
   }
 
   /** Retries the oldest claim that has no response, if any, and returns the jobs that may now be printed. */
-  async askAgain(): Promise<readonly PrintJob[]> {
+  async retry(): Promise<readonly PrintJob[]> {
     const { due } = this;
     return due === undefined ? [] : this.send(due);
   }
@@ -88,7 +88,7 @@ export class Claims {
     for (const job of own()) {
       const tickets = job.tickets.map((ticket) => ({
         ...ticket,
-        copy: copies[claim.tickets.findIndex((other) => same(other, ticket))] ?? null,
+        copy: copies[claim.tickets.findIndex((other) => isSameTicket(other, ticket))] ?? null,
       }));
       const copy = claim.receipt === true ? (copies[0] ?? null) : null;
       claimed.push(await this.jobs.set(job, { tickets, copy, reason: null }));

@@ -2,7 +2,7 @@ import type { PrintReason } from '../../shared/api/printing';
 import type { Refusal } from '../../shared/api/responses';
 import { needsNetwork, type QueueDeps } from './deps';
 import type { Jobs } from './jobs';
-import { ticketMark } from './jobs';
+import { findTicketStatus } from './jobs';
 import type { PrintJob } from './records';
 
 /** Tickets of a sale are confirmed together, unless one of them takes longer than this. */
@@ -37,7 +37,7 @@ export class Confirmations {
   /** Schedules the confirmation of a job that was printed. */
   async add(job: PrintJob): Promise<void> {
     if (job.kind === 'tickets') this.since.set(job.id, performance.now());
-    else await this.jobs.letGo(job);
+    else await this.jobs.removeFromDisk(job);
   }
 
   drop(job: PrintJob): void {
@@ -45,7 +45,7 @@ export class Confirmations {
   }
 
   /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
-  async takeBack(): Promise<void> {
+  async releaseUnprintedClaims(): Promise<void> {
     for (const job of this.jobs.in('failed')) {
       if (job.reason === null || !NO_PAPER.has(job.reason)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
@@ -61,20 +61,20 @@ export class Confirmations {
         ...(job.kind === 'receipt' ? { receipt: true } : {}),
         missing,
       });
-      if (!response.ok && isUnanswered(response)) return;
+      if (!response.ok && isRetryable(response)) return;
       await this.jobs.set(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
     }
   }
 
   /** Sends the confirmations that are due. */
-  async tell(): Promise<void> {
+  async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
     const done = this.jobs.all.filter(({ id }) => this.since.has(id));
     for (const id of new Set(done.map(({ sale }) => sale))) {
       if (needsNetwork(this.deps, id)) continue;
       const own = done.filter(({ sale }) => sale === id);
-      const waits = this.jobs.onTheirWay().some(({ sale }) => sale === id);
+      const waits = this.jobs.inProgress().some(({ sale }) => sale === id);
       if (waits && own.every((job) => now - this.since.get(job.id)! < CONFIRM_MS)) continue;
       if (!(await this.confirm(id, own))) {
         this.retryAt = performance.now() + RETRY_MS;
@@ -82,7 +82,7 @@ export class Confirmations {
       }
       for (const job of own) {
         this.since.delete(job.id);
-        await this.jobs.letGo(job);
+        await this.jobs.removeFromDisk(job);
       }
     }
   }
@@ -90,7 +90,7 @@ export class Confirmations {
   private async confirm(id: string, jobs: readonly PrintJob[]): Promise<boolean> {
     const sale = this.deps.sale(id);
     if (sale === null) return false;
-    const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => ticketMark(sale, ticket)?.confirmed === false);
+    const tickets = jobs.flatMap((job) => job.tickets).filter((ticket) => findTicketStatus(sale, ticket)?.confirmed === false);
     if (tickets.length === 0) return true;
     const response = await this.deps.execute({
       op: 'confirm',
@@ -99,12 +99,12 @@ export class Confirmations {
       tickets: tickets.map(({ event, number }) => ({ event, number })),
     });
     if (response.ok) return true;
-    if (isUnanswered(response)) return false;
+    if (isRetryable(response)) return false;
     this.deps.log(`tickets of sale ${id} could not be confirmed as printed: ${response.message}`);
     return true;
   }
 }
 
-function isUnanswered({ reason }: Refusal): boolean {
+function isRetryable({ reason }: Refusal): boolean {
   return reason === 'timeout' || reason === 'no_majority' || reason === 'faulty';
 }

@@ -1,7 +1,7 @@
 import type { Group } from '@sealsystems/ipp';
 import type { Paper, PrinterState, PrinterView } from '../../shared/api/printing';
 import { localized } from '../../shared/i18n/messages';
-import { ask, groups, NoAnswer, statusIsOk } from './ipp';
+import { groups, NoResponseError, sendRequest, statusIsOk } from './ipp';
 import type { SpooledState, Spooler, Submission, Submitted } from './spooler';
 
 /** The maximum number of jobs that are searched for a name. CUPS keeps 500 by default. */
@@ -35,30 +35,30 @@ export class CupsSpooler implements Spooler {
 
   async printers(): Promise<readonly PrinterView[] | null> {
     try {
-      const found = await ask('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
+      const found = await sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': PRINTER_ATTRIBUTES });
       if (!statusIsOk(found)) return [];
-      const standard = await ask('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
-      const name = groups(standard['printer-attributes-tag'])[0]?.['printer-name'];
+      const systemDefault = await sendRequest('CUPS-Get-Default', '/', { 'requested-attributes': ['printer-name'] });
+      const name = groups(systemDefault['printer-attributes-tag'])[0]?.['printer-name'];
       return groups(found['printer-attributes-tag']).flatMap((group) => parsePrinter(group, name));
     } catch (error) {
-      if (error instanceof NoAnswer) return null;
+      if (error instanceof NoResponseError) return null;
       throw error;
     }
   }
 
   async submit({ name, printer, paper, document }: Submission): Promise<Submitted> {
     try {
-      const response = await ask(
+      const response = await sendRequest(
         'Print-Job',
         printerPath(printer),
         { 'job-name': name, 'document-format': 'application/pdf' },
         { job: { media: MEDIA[paper], copies: 1 }, data: document },
       );
       if (statusIsOk(response)) return { kind: 'taken' };
-      const words = response['operation-attributes-tag']?.['status-message'];
-      return { kind: 'refused', detail: typeof words === 'string' ? words : response.statusCode };
+      const message = response['operation-attributes-tag']?.['status-message'];
+      return { kind: 'refused', detail: typeof message === 'string' ? message : response.statusCode };
     } catch (error) {
-      if (!(error instanceof NoAnswer)) throw error;
+      if (!(error instanceof NoResponseError)) throw error;
       return error.sent ? { kind: 'unclear' } : { kind: 'refused', detail: localized('spooler_silent', error.message) };
     }
   }
@@ -71,8 +71,8 @@ export class CupsSpooler implements Spooler {
   async cancel(printer: string, name: string): Promise<void> {
     const id = (await this.jobs(printer, [name]))?.get(name)?.['job-id'];
     if (typeof id !== 'number') return;
-    await ask('Cancel-Job', printerPath(printer), { 'job-id': id }).catch((error: unknown) => {
-      if (!(error instanceof NoAnswer)) throw error;
+    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch((error: unknown) => {
+      if (!(error instanceof NoResponseError)) throw error;
     });
   }
 
@@ -81,7 +81,7 @@ export class CupsSpooler implements Spooler {
     const found = new Map<string, Group>();
     try {
       for (const which of ['not-completed', 'completed']) {
-        const response = await ask('Get-Jobs', printerPath(printer), {
+        const response = await sendRequest('Get-Jobs', printerPath(printer), {
           limit: JOBS_MAX,
           'which-jobs': which,
           'requested-attributes': JOB_ATTRIBUTES,
@@ -94,7 +94,7 @@ export class CupsSpooler implements Spooler {
       }
       return found;
     } catch (error) {
-      if (error instanceof NoAnswer) return null;
+      if (error instanceof NoResponseError) return null;
       throw error;
     }
   }
@@ -110,14 +110,14 @@ function parseJobState(group: Group): SpooledState {
   return { state: 'failed', reason: state, detail: attributeText(group['job-printer-state-message']) };
 }
 
-function parsePrinter(group: Group, standard: unknown): readonly PrinterView[] {
+function parsePrinter(group: Group, systemDefault: unknown): readonly PrinterView[] {
   const name = group['printer-name'];
   if (typeof name !== 'string') return [];
   return [
     {
       name,
       label: attributeText(group['printer-info']) ?? name.replaceAll('_', ' '),
-      isDefault: name === standard,
+      isDefault: name === systemDefault,
       state: printerState(group),
       detail: attributeText(group['printer-state-message']),
     },

@@ -3,7 +3,7 @@ import type { Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { ConfirmRequest } from '../../shared/commands/confirm';
 import type { PrintRequest } from '../../shared/commands/print';
-import type { TicketName } from './jobs';
+import type { TicketRef } from './jobs';
 import type { PrintJob, SavedQueue } from './records';
 import type { Spooler } from './spooler';
 
@@ -39,7 +39,7 @@ export interface PrintOrder {
   readonly sale: SaleView;
   readonly clerk: string;
   /** Default: all tickets of the sale. */
-  readonly tickets?: readonly TicketName[] | undefined;
+  readonly tickets?: readonly TicketRef[] | undefined;
   /** Print the sale's receipt instead of tickets. */
   readonly receipt?: boolean | undefined;
   readonly printer: string | null;

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
-import { ask } from './ipp';
+import { sendRequest } from './ipp';
 
 /** A fake spooler that behaves as the test says, on its own socket. */
 
@@ -36,7 +36,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-const question = () => ask('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });
+const question = () => sendRequest('CUPS-Get-Printers', '/', { 'requested-attributes': ['printer-name'] });
 
 it('each request has its own connection and is sent as a whole, so that a stopped kiosk leaves no half request', async () => {
   const pieces: string[] = [];

@@ -8,11 +8,11 @@ import { withTimeout } from '../../shared/timeout';
  * request has a time limit for the whole response. Submitting a page gets a longer one, because after a timeout nobody knows whether the
  * page was printed.
  */
-const ANSWER_MS = 5_000;
-const PAGE_ANSWER_MS = 10_000;
+const RESPONSE_TIMEOUT_MS = 5_000;
+const SUBMIT_TIMEOUT_MS = 10_000;
 const IPP_PORT = 631;
 const SOCKETS = ['/run/cups/cups.sock', '/var/run/cups/cups.sock', '/private/var/run/cupsd'];
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Loads the IPP library on first use, because it is as large as the kiosk's own code. */
 async function library() {
@@ -20,7 +20,7 @@ async function library() {
 }
 
 /** The spooler did not respond. If `sent` is true, it may have received the request. */
-export class NoAnswer extends Error {
+export class NoResponseError extends Error {
   override readonly name = 'NoAnswer';
   constructor(
     message: string,
@@ -30,10 +30,10 @@ export class NoAnswer extends Error {
   }
 }
 
-type Place = { readonly socketPath: string } | { readonly host: string; readonly port: number };
+type Address = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
 /** Returns the addresses to try, in the order that CUPS' own tools use: CUPS_SERVER, the system's socket, and local port 631. */
-function spoolerPlaces(environment: Readonly<Record<string, string | undefined>> = process.env): readonly Place[] {
+function spoolerAddresses(environment: Readonly<Record<string, string | undefined>> = process.env): readonly Address[] {
   const { CUPS_SERVER } = environment;
   if (CUPS_SERVER?.startsWith('/')) return [{ socketPath: CUPS_SERVER }];
   if (CUPS_SERVER) {
@@ -48,7 +48,7 @@ function spoolerPlaces(environment: Readonly<Record<string, string | undefined>>
  * @param target the path of the printer or job, for example /printers/front
  * @throws NoAnswer
  */
-export async function ask(
+export async function sendRequest(
   operation: string,
   target: string,
   operationAttributes: Group,
@@ -67,17 +67,17 @@ export async function ask(
     ...(more.job === undefined ? {} : { 'job-attributes-tag': more.job }),
     ...(more.data === undefined ? {} : { data: Buffer.from(more.data) }),
   });
-  let last: NoAnswer | null = null;
-  for (const place of spoolerPlaces()) {
+  let last: NoResponseError | null = null;
+  for (const address of spoolerAddresses()) {
     try {
-      return read(ipp, await post(place, target, body, more.data === undefined ? ANSWER_MS : PAGE_ANSWER_MS));
+      return read(ipp, await post(address, target, body, more.data === undefined ? RESPONSE_TIMEOUT_MS : SUBMIT_TIMEOUT_MS));
     } catch (error) {
-      if (!(error instanceof NoAnswer)) throw error;
+      if (!(error instanceof NoResponseError)) throw error;
       if (error.sent) throw error;
       last ??= error;
     }
   }
-  throw last ?? new NoAnswer('ENOENT', false);
+  throw last ?? new NoResponseError('ENOENT', false);
 }
 
 function read(ipp: Awaited<ReturnType<typeof library>>, response: Buffer): Response {
@@ -85,7 +85,7 @@ function read(ipp: Awaited<ReturnType<typeof library>>, response: Buffer): Respo
     // The library reads lengths as signed numbers. A negative one moves it backwards, into a loop that no timer can end.
     return ipp.parse(Object.assign(response, { readInt16BE: response.readUInt16BE }));
   } catch {
-    throw new NoAnswer('EBADMSG', true);
+    throw new NoResponseError('EBADMSG', true);
   }
 }
 
@@ -111,13 +111,13 @@ function userName(): string {
  * Posts a request over a new connection, so that it can't delay another one. The request is written in one piece, so that a kiosk that is
  * stopped never leaves half a request at the spooler.
  */
-async function post(place: Place, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
+async function post(address: Address, path: string, body: Buffer, limitMs: number): Promise<Buffer> {
   let sent = false;
   const abort = new AbortController();
   const received = new Promise<Buffer>((resolve, reject) => {
     const request = http.request(
       {
-        ...place,
+        ...address,
         method: 'POST',
         path,
         headers: { Host: 'localhost', 'Content-Type': 'application/ipp', 'Content-Length': body.length },
@@ -130,7 +130,7 @@ async function post(place: Place, path: string, body: Buffer, limitMs: number): 
         response.on('data', (chunk: Buffer) => {
           chunks.push(chunk);
           bytes += chunk.length;
-          if (bytes > ANSWER_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
+          if (bytes > RESPONSE_BYTES_MAX) request.destroy(new Error('EMSGSIZE'));
         });
         response.on('error', reject);
         response.on('end', () => {
@@ -154,6 +154,6 @@ async function post(place: Place, path: string, body: Buffer, limitMs: number): 
   } catch (error) {
     abort.abort();
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new NoAnswer(code ?? message, sent);
+    throw new NoResponseError(code ?? message, sent);
   }
 }

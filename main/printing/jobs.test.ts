@@ -21,7 +21,7 @@ it('if saving an order of several pages fails half-way, none of them is queued, 
   await expect(jobs.add([job(2), job(3), job(4)])).rejects.toMatchObject({ said: { code: 'queue_unwritable' } });
   for (const known of [jobs.all, (await new Records(folder, () => {}).load()).jobs])
     expect(known.map(({ id }) => id)).toEqual(['qk-1-a-1']);
-  expect(jobs.onTheirWay().map(({ id }) => id)).toEqual(['qk-1-a-1']);
+  expect(jobs.inProgress().map(({ id }) => id)).toEqual(['qk-1-a-1']);
 });
 
 it('damage does not bring back the claim of a page that was sent since, which the queue would take back', async () => {

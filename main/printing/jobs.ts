@@ -6,7 +6,7 @@ import type { PrintJob, Records } from './records';
 export class Jobs {
   private jobs: readonly PrintJob[];
   /** Jobs that have been added but are not durable yet. */
-  private coming: readonly PrintJob[] = [];
+  private unsaved: readonly PrintJob[] = [];
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -31,18 +31,18 @@ export class Jobs {
   }
 
   /** Returns the unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
-  onTheirWay(): readonly PrintJob[] {
-    return [...this.jobs.filter(isOnItsWay), ...this.coming];
+  inProgress(): readonly PrintJob[] {
+    return [...this.jobs.filter(isOnItsWay), ...this.unsaved];
   }
 
   /** Resolves once the jobs are durable. @throws Error with a message for the clerk */
   async add(jobs: readonly PrintJob[]): Promise<void> {
-    this.coming = [...this.coming, ...jobs];
+    this.unsaved = [...this.unsaved, ...jobs];
     try {
       await this.records.add(jobs);
       this.jobs = [...this.jobs, ...jobs];
     } finally {
-      this.coming = this.coming.filter((job) => !jobs.includes(job));
+      this.unsaved = this.unsaved.filter((job) => !jobs.includes(job));
     }
     this.onChange();
   }
@@ -62,11 +62,11 @@ export class Jobs {
 
   async remove(job: PrintJob): Promise<void> {
     this.jobs = this.jobs.filter(({ id }) => id !== job.id);
-    await this.letGo(job).finally(this.onChange);
+    await this.removeFromDisk(job).finally(this.onChange);
   }
 
   /** Removes the job from the disk. It stays visible until the kiosk stops. */
-  letGo(job: PrintJob): Promise<void> {
+  removeFromDisk(job: PrintJob): Promise<void> {
     return this.inTurn(() => this.records.remove(job.id));
   }
 
@@ -84,36 +84,37 @@ function afterRestart(job: PrintJob): PrintJob {
 }
 
 /** Identifies a ticket within a sale. */
-export type TicketName = { readonly event: string; readonly number: number };
+export type TicketRef = { readonly event: string; readonly number: number };
 
-export function same(a: TicketName, b: TicketName): boolean {
+export function isSameTicket(a: TicketRef, b: TicketRef): boolean {
   return a.event === b.event && a.number === b.number;
 }
 
-export function holds(tickets: readonly TicketName[], ticket: TicketName): boolean {
-  return tickets.some((other) => same(other, ticket));
+export function includesTicket(tickets: readonly TicketRef[], ticket: TicketRef): boolean {
+  return tickets.some((other) => isSameTicket(other, ticket));
 }
 
-interface Mark {
+interface TicketStatus {
   readonly claims: number;
   readonly confirmed: boolean;
   readonly void: boolean;
 }
 
-export function ticketMark(sale: SaleView, { event, number }: TicketName): Mark | null {
+export function findTicketStatus(sale: SaleView, { event, number }: TicketRef): TicketStatus | null {
   for (const item of sale.items) {
-    const place = item.event === event ? item.tickets.indexOf(number) : -1;
-    if (place >= 0) return { claims: item.printed[place]!, confirmed: item.confirmed[place]!, void: item.states[place] === 'void' };
+    const ticketIndex = item.event === event ? item.tickets.indexOf(number) : -1;
+    if (ticketIndex >= 0)
+      return { claims: item.printed[ticketIndex]!, confirmed: item.confirmed[ticketIndex]!, void: item.states[ticketIndex] === 'void' };
   }
   return null;
 }
 
-export function isVoid(sale: SaleView, ticket: TicketName): boolean {
-  return ticketMark(sale, ticket)?.void !== false;
+export function isVoid(sale: SaleView, ticket: TicketRef): boolean {
+  return findTicketStatus(sale, ticket)?.void !== false;
 }
 
 /** Reports whether a failed job no longer needs this ticket: it was refunded, or a later claim has printed it. */
-export function isSettled(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
-  const mark = ticketMark(sale, ticket);
+export function isObsolete(sale: SaleView, ticket: PrintJob['tickets'][number]): boolean {
+  const mark = findTicketStatus(sale, ticket);
   return mark === null || mark.void || (mark.confirmed && mark.claims > (ticket.copy ?? -1) + 1);
 }

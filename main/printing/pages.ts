@@ -16,11 +16,11 @@ export interface PageSize {
 }
 
 /** Returns the signed code of a ticket. @throws AppError if this kiosk has no signing key */
-export type CodeOf = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
+export type TicketEncoder = (ticket: { readonly event: string; readonly number: number; readonly sale: string }) => string;
 
 export interface PageDeps {
   readonly site: TicketSite;
-  readonly encodeTicket: CodeOf;
+  readonly encodeTicket: TicketEncoder;
   readonly language: Language;
 }
 
@@ -37,16 +37,16 @@ const MARK_MM = 6;
 /** Returns previews of a sale's remaining tickets, each marked as an original or a copy as its next print would be. */
 export function ticketDocuments(sale: SaleView, deps: PageDeps): readonly TicketDocument[] {
   return sale.items.flatMap((item) =>
-    item.tickets.flatMap((number, place) => {
-      if (sale.status === 'live' && item.states[place] === 'void') return [];
+    item.tickets.flatMap((number, ticketIndex) => {
+      if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
       const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
-      const copy = item.printed[place] ?? 0;
+      const copy = item.printed[ticketIndex] ?? 0;
       return {
         event: item.event,
         number,
         code,
         copy,
-        onPaper: item.confirmed[place] ?? false,
+        onPaper: item.confirmed[ticketIndex] ?? false,
         svg: ticketSvg({ ...deps, sale, item, number, code, copy }),
       };
     }),
@@ -58,8 +58,8 @@ export function renderJob(job: PrintJob, sale: SaleView, deps: PageDeps, documen
   const svgs =
     job.kind === 'receipt'
       ? receiptSvgs(sale, deps.site, deps.language, claimNumber(job))
-      : job.tickets.map((ticket) => drawn(ticket, sale, deps));
-  return document(job.paper === 'a4' ? sheets(svgs) : svgs, SIZES[job.paper]);
+      : job.tickets.map((ticket) => drawTicket(ticket, sale, deps));
+  return document(job.paper === 'a4' ? layOutSheets(svgs) : svgs, SIZES[job.paper]);
 }
 
 function claimNumber({ sale, copy }: PrintJob): number {
@@ -67,14 +67,14 @@ function claimNumber({ sale, copy }: PrintJob): number {
   return copy;
 }
 
-function drawn({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): string {
+function drawTicket({ event, number, copy }: PrintJob['tickets'][number], sale: SaleView, deps: PageDeps): string {
   const item = sale.items.find((one) => one.event === event && one.tickets.includes(number));
   if (item === undefined || copy === null) throw new Error(`ticket ${number} of ${event} was not claimed from sale ${sale.sale}`);
   return ticketSvg({ ...deps, sale, item, number, copy, code: deps.encodeTicket({ event, number, sale: sale.sale }) });
 }
 
 /** Tickets on A4 sheets, with cut marks. */
-export function sheets(svgs: readonly string[]): readonly string[] {
+export function layOutSheets(svgs: readonly string[]): readonly string[] {
   const { widthMm, heightMm } = SIZES.a4;
   const left = (widthMm - PER_ROW * TICKET_WIDTH_MM) / 2;
   const top = (heightMm - (PER_SHEET / PER_ROW) * TICKET_HEIGHT_MM) / 2;

@@ -19,45 +19,45 @@ const IN_FLIGHT: Readonly<Record<PrinterState, number>> = {
 /** The printers of this machine as the spooler last reported them, plus "PDF to a folder". */
 export class Printers {
   private found: readonly PrinterView[] = [];
-  private answers = true;
+  private responding = true;
 
   constructor(
     private readonly spooler: Spooler,
     private readonly jobs: Jobs,
   ) {}
 
-  get spoolerAnswers(): boolean {
-    return this.answers;
+  get isSpoolerResponding(): boolean {
+    return this.responding;
   }
 
-  async look(): Promise<void> {
+  async refresh(): Promise<void> {
     const found = await this.spooler.printers();
-    this.answers = found !== null;
+    this.responding = found !== null;
     if (found !== null) this.found = found;
   }
 
   /** How many more pages a printer can take now. The folder has no limit. */
-  room(printer: string | null): number {
+  freeCapacity(printer: string | null): number {
     if (printer === null) return Number.POSITIVE_INFINITY;
-    if (!this.answers) return 0;
+    if (!this.responding) return 0;
     const state = this.found.find(({ name }) => name === printer)?.state ?? 'none';
-    const there = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
-    return Math.max(0, IN_FLIGHT[state] - there);
+    const inFlight = this.jobs.in('submitted', 'printing').filter((job) => job.printer === printer).length;
+    return Math.max(0, IN_FLIGHT[state] - inFlight);
   }
 
   /** Returns the system's default printer, with ticket paper. */
-  standard(): PrintChoice {
+  defaultChoice(): PrintChoice {
     return { printer: this.found.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'ticket' };
   }
 
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
-    const printers = this.found.map((printer) => (this.answers ? printer : { ...printer, state: 'unreachable' as const, detail: null }));
+    const printers = this.found.map((printer) => (this.responding ? printer : { ...printer, state: 'unreachable' as const, detail: null }));
     for (const name of new Set([choice.printer, ...this.jobs.all.filter(({ state }) => state !== 'done').map(({ printer }) => printer)])) {
       if (name === null || printers.some((printer) => printer.name === name)) continue;
-      printers.push({ name, label: name, isDefault: false, state: this.answers ? 'none' : 'unreachable', detail: null });
+      printers.push({ name, label: name, isDefault: false, state: this.responding ? 'none' : 'unreachable', detail: null });
     }
-    printers.push({ name: null, label: '', isDefault: this.standard().printer === null, state: 'ready', detail: null });
+    printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
     return printers;
   }
 }

@@ -4,7 +4,7 @@ import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { amount } from './format';
 import { type PageDeps, ticketDocuments } from './index';
-import { renderJob, sheets } from './pages';
+import { layOutSheets, renderJob } from './pages';
 import { receiptSvgs } from './receipt';
 import type { PrintJob } from './records';
 import { measureText } from './svg';
@@ -197,7 +197,7 @@ describe('a page', () => {
     const { pages, widthMm, heightMm } = await rendered({ ...job, paper: 'a4' });
     expect([pages.length, widthMm, heightMm]).toEqual([1, 210, 297]);
     expect(pages[0]!.match(/<svg x=/g)).toHaveLength(3);
-    expect(sheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'))).toHaveLength(3);
+    expect(layOutSheets(Array(9).fill('<svg width="80mm" height="127mm"></svg>'))).toHaveLength(3);
   });
 
   it('is marked by its claim for a receipt too, and never made without one', async () => {

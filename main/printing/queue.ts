@@ -5,7 +5,7 @@ import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
 import { needsNetwork, type PrintOrder, type QueueDeps } from './deps';
 import { isWritten, writePdf } from './folder';
-import { holds, isSettled, isVoid, Jobs, type TicketName } from './jobs';
+import { includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
 import { Printers } from './printers';
 import type { PrintJob, Records } from './records';
 
@@ -17,7 +17,7 @@ const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 /** Printed jobs that stay visible. */
 const DONE_SHOWN = 20;
 /** How many waiting jobs are checked against their sales in one round. If there are more, later rounds continue with the rest. */
-const TIDIED_PER_ROUND = 50;
+const PRUNED_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
@@ -34,13 +34,13 @@ export class PrintQueue {
   private choice: PrintChoice | null;
   private version = 0;
   private shown: { readonly jobs: readonly PrintJob[]; readonly text: string } | null = null;
-  private tidyFrom = 0;
+  private pruneFrom = 0;
   private timer: NodeJS.Timeout | null = null;
   private working: Promise<void> | null = null;
   private again = false;
   private ended = false;
   /** The clerks' decisions that are being executed, by job id. */
-  private readonly answering = new Map<string, Promise<void>>();
+  private readonly deciding = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
@@ -80,7 +80,7 @@ export class PrintQueue {
     this.working = this.work().finally(() => {
       this.working = null;
       if (this.ended) return;
-      const soon = this.again ? 0 : this.jobs.onTheirWay().length > 0 ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
+      const soon = this.again ? 0 : this.jobs.inProgress().length > 0 ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
       this.again = false;
       this.timer = setTimeout(() => this.kick(), soon);
     });
@@ -91,15 +91,15 @@ export class PrintQueue {
    * @throws Error with a message for the clerk
    */
   async add({ sale, clerk, tickets, receipt = false, printer, paper }: PrintOrder): Promise<readonly string[]> {
-    await this.confirmations.takeBack();
+    await this.confirmations.releaseUnprintedClaims();
     const named = receipt ? [] : (tickets ?? sale.items.flatMap(({ event, tickets: own }) => own.map((number) => ({ event, number }))));
     // A ticket that is named twice would get two originals.
-    const wanted = named.filter((ticket, index) => !holds(named.slice(0, index), ticket));
-    const busy = this.jobs.onTheirWay().filter((job) => job.sale === sale.sale);
+    const wanted = named.filter((ticket, index) => !includesTicket(named.slice(0, index), ticket));
+    const busy = this.jobs.inProgress().filter((job) => job.sale === sale.sale);
     if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
-    if (busy.some(({ tickets: own }) => own.some((ticket) => holds(wanted, ticket)))) throw appError('print_under_way', sale.sale);
+    if (busy.some(({ tickets: own }) => own.some((ticket) => includesTicket(wanted, ticket)))) throw appError('print_under_way', sale.sale);
     const size = printer === null ? Math.max(1, wanted.length) : TICKETS_PER_JOB[paper];
-    const deps: (readonly TicketName[])[] = [];
+    const deps: (readonly TicketRef[])[] = [];
     for (let at = 0; at < wanted.length; at += size) deps.push(wanted.slice(at, at + size));
     const base = {
       sale: sale.sale,
@@ -113,9 +113,9 @@ export class PrintQueue {
       at: Date.now(),
     };
     const order = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
-    const jobs: PrintJob[] = deps.map((part, place) => ({
+    const jobs: PrintJob[] = deps.map((part, index) => ({
       ...base,
-      id: deps.length === 1 ? order : `${order}-${place}`,
+      id: deps.length === 1 ? order : `${order}-${index}`,
       kind: 'tickets',
       copy: null,
       tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
@@ -123,20 +123,21 @@ export class PrintQueue {
     if (receipt) jobs.push({ ...base, id: order, kind: 'receipt', tickets: [], copy: null });
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes their earlier failed or unknown jobs.
-    const answered = this.jobs.all.filter(
-      (job) => job.kind === 'tickets' && asksClerk(job) && job.sale === sale.sale && job.tickets.every((ticket) => holds(wanted, ticket)),
+    const superseded = this.jobs.all.filter(
+      (job) =>
+        job.kind === 'tickets' && asksClerk(job) && job.sale === sale.sale && job.tickets.every((ticket) => includesTicket(wanted, ticket)),
     );
-    for (const job of answered) await this.remove(job);
+    for (const job of superseded) await this.remove(job);
     this.kick();
     return jobs.map(({ id }) => id);
   }
 
   /** Executes a clerk's decision about a job. A second call joins the one in progress. @throws AppError with a message for the clerk */
   answer(id: string, response: PrintAnswerKind): Promise<void> {
-    const running = this.answering.get(id);
+    const running = this.deciding.get(id);
     if (running !== undefined) return running;
-    const done = this.execute(id, response).finally(() => this.answering.delete(id));
-    this.answering.set(id, done);
+    const done = this.execute(id, response).finally(() => this.deciding.delete(id));
+    this.deciding.set(id, done);
     return done;
   }
 
@@ -148,9 +149,9 @@ export class PrintQueue {
   }
 
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
-  async finish(patienceMs: number): Promise<void> {
-    const deadline = performance.now() + patienceMs;
-    while (this.jobs.onTheirWay().length > 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
+  async finish(timeoutMs: number): Promise<void> {
+    const deadline = performance.now() + timeoutMs;
+    while (this.jobs.inProgress().length > 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
     await this.end();
   }
 
@@ -179,11 +180,11 @@ export class PrintQueue {
 
   private async work(): Promise<void> {
     try {
-      await this.printers.look();
-      await this.follow();
-      await this.tidy();
-      await this.confirmations.takeBack();
-      await this.confirmations.tell();
+      await this.printers.refresh();
+      await this.pollSpooler();
+      await this.prune();
+      await this.confirmations.releaseUnprintedClaims();
+      await this.confirmations.flush();
       await this.send();
     } catch (error) {
       this.deps.log(`printing: ${(error as Error).message}`);
@@ -192,12 +193,12 @@ export class PrintQueue {
   }
 
   /** Asks the spooler about the jobs that it should have. A spooler that hangs is not asked again in the same round. */
-  private async follow(): Promise<void> {
-    const there = this.jobs.in('submitted', 'printing', 'unknown');
-    for (const job of there) if (job.printer === null) await this.followFile(job);
-    for (const printer of new Set(there.map((job) => job.printer))) {
-      if (printer === null || !this.printers.spoolerAnswers) continue;
-      const own = there.filter((job) => job.printer === printer);
+  private async pollSpooler(): Promise<void> {
+    const spooled = this.jobs.in('submitted', 'printing', 'unknown');
+    for (const job of spooled) if (job.printer === null) await this.checkFile(job);
+    for (const printer of new Set(spooled.map((job) => job.printer))) {
+      if (printer === null || !this.printers.isSpoolerResponding) continue;
+      const own = spooled.filter((job) => job.printer === printer);
       const found = await this.deps.spooler.find(
         printer,
         own.map(({ id }) => id),
@@ -218,7 +219,7 @@ export class PrintQueue {
   }
 
   /** After a crash: checks whether the file was written. */
-  private async followFile(job: PrintJob): Promise<void> {
+  private async checkFile(job: PrintJob): Promise<void> {
     if (!(await isWritten(this.deps.ticketFolder, job))) {
       if (job.state !== 'unknown') await this.jobs.set(job, { state: 'unknown', reason: 'vanished', detail: null });
       return;
@@ -228,15 +229,15 @@ export class PrintQueue {
   }
 
   /** Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. */
-  private async tidy(): Promise<void> {
+  private async prune(): Promise<void> {
     const waiting = this.jobs.all.filter((job) => asksClerk(job) || job.state === 'queued');
-    const from = this.tidyFrom < waiting.length ? this.tidyFrom : 0;
-    this.tidyFrom = from + TIDIED_PER_ROUND;
+    const from = this.pruneFrom < waiting.length ? this.pruneFrom : 0;
+    this.pruneFrom = from + PRUNED_PER_ROUND;
     const next = this.printersWithQueuedJobs().flatMap((printer) => this.nextGroup(printer));
-    for (const job of new Set([...waiting.slice(from, this.tidyFrom), ...next])) {
+    for (const job of new Set([...waiting.slice(from, this.pruneFrom), ...next])) {
       const sale = this.deps.sale(job.sale);
       if (sale === null || job.kind === 'receipt') continue;
-      const isDone = asksClerk(job) ? isSettled : isVoid;
+      const isDone = asksClerk(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isDone(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.set(job, { tickets });
@@ -249,9 +250,9 @@ export class PrintQueue {
   private async send(): Promise<void> {
     for (const job of this.jobs.in('queued'))
       if (job.reason === null && needsNetwork(this.deps, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
-    await this.leave(await this.claims.askAgain());
+    await this.renderAndSubmit(await this.claims.retry());
     for (const printer of this.printersWithQueuedJobs()) {
-      if (this.claims.waits) return;
+      if (this.claims.isWaiting) return;
       const group = this.nextGroup(printer);
       if (group.length > 0) await this.sendGroup(group);
     }
@@ -266,7 +267,7 @@ export class PrintQueue {
     const queued = this.jobs.in('queued').filter((job) => job.printer === printer && !needsNetwork(this.deps, job.sale));
     const [first] = queued;
     if (first === undefined) return [];
-    const room = this.printers.room(printer);
+    const room = this.printers.freeCapacity(printer);
     return (
       queued
         .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
@@ -278,13 +279,13 @@ export class PrintQueue {
   private async sendGroup(group: readonly PrintJob[]): Promise<void> {
     const sale = this.deps.sale(group[0]!.sale);
     if (sale === null) return;
-    if (!this.deps.isBeingCancelled(sale.requestId)) return this.leave(await this.claims.claim(group));
+    if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(await this.claims.claim(group));
     for (const job of group)
       await this.jobs.set(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
   }
 
   /** Renders claimed jobs and submits them. Once a job is saved as submitted, only the spooler knows its outcome. */
-  private async leave(jobs: readonly PrintJob[]): Promise<void> {
+  private async renderAndSubmit(jobs: readonly PrintJob[]): Promise<void> {
     for (const claimed of jobs) {
       const sale = this.deps.sale(claimed.sale);
       if (sale === null) continue;
@@ -352,7 +353,7 @@ export class PrintQueue {
   }
 
   private current(): Omit<PrintQueueView, 'version'> {
-    const choice = this.choice ?? this.printers.standard();
+    const choice = this.choice ?? this.printers.defaultChoice();
     return { jobs: this.jobs.all, printers: this.printers.list(choice), choice };
   }
 

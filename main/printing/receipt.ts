@@ -3,7 +3,7 @@ import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { amount, formatDate, formatTime, type PrintTexts } from './format';
-import { box, fitted, INK, line, measureText, PAPER, text } from './svg';
+import { box, fitText, INK, line, measureText, PAPER, text } from './svg';
 import { oneLine, TICKET_HEIGHT_MM, TICKET_WIDTH_MM, type TicketSite, voidStamp } from './ticket';
 
 const WIDTH = TICKET_WIDTH_MM * 10;
@@ -22,20 +22,20 @@ export function receiptSvgs(sale: SaleView, site: TicketSite, language: Language
   const count = Math.max(1, Math.ceil(sale.items.length / ITEMS_PER_PAGE));
   return Array.from({ length: count }, (_, page) => {
     const items = sale.items.slice(page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE);
-    const deps = [
+    const parts = [
       box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
-      head(sale, site, texts, copy),
-      ...items.map((item, index) => itemLines(item, 400 + index * ITEM_HEIGHT, site, texts)),
-      page === count - 1 ? sums(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
+      drawHeader(sale, site, texts, copy),
+      ...items.map((item, index) => drawItem(item, 400 + index * ITEM_HEIGHT, site, texts)),
+      page === count - 1 ? drawTotals(sale, 400 + items.length * ITEM_HEIGHT, site, texts) : '',
       text(MARGIN, HEIGHT - 44, 20, texts.noTaxInvoice, { weight: 400 }),
       count === 1 ? '' : text(WIDTH - MARGIN, HEIGHT - 44, 20, texts.page(page + 1, count), { anchor: 'end', weight: 500 }),
       sale.status === 'live' ? '' : voidStamp(texts),
     ];
-    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${deps.join('')}</svg>`;
+    return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm">${parts.join('')}</svg>`;
   });
 }
 
-function head(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: number): string {
+function drawHeader(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: number): string {
   const place = site.place || site.id;
   const mark = texts.copy(copy).toUpperCase();
   const width = measureText(mark) * 30 + mark.length * 2 + 40;
@@ -56,11 +56,11 @@ function head(sale: SaleView, site: TicketSite, texts: PrintTexts, copy: number)
   ].join('');
 }
 
-function itemLines(item: SaleView['items'][number], y: number, site: TicketSite, texts: PrintTexts): string {
+function drawItem(item: SaleView['items'][number], y: number, site: TicketSite, texts: PrintTexts): string {
   const n = item.tickets.length;
   const sum = amount(n * item.price, site.currency, texts);
   const price = ` · ${amount(item.price, site.currency, texts)}`;
-  const category = fitted(item.categoryName, INNER - measureText(price) * 23, 23, 23).content;
+  const category = fitText(item.categoryName, INNER - measureText(price) * 23, 23, 23).content;
   return [
     oneLine(MARGIN, y, `${n} × ${item.eventName}`, INNER - measureText(sum) * 30 - GAP, 30, 20, { weight: 700 }),
     text(WIDTH - MARGIN, y, 30, sum, { anchor: 'end', weight: 700 }),
@@ -69,8 +69,8 @@ function itemLines(item: SaleView['items'][number], y: number, site: TicketSite,
   ].join('');
 }
 
-function sums(sale: SaleView, top: number, site: TicketSite, texts: PrintTexts): string {
-  const deps = [
+function drawTotals(sale: SaleView, top: number, site: TicketSite, texts: PrintTexts): string {
+  const parts = [
     line(MARGIN, top - 28, WIDTH - MARGIN, top - 28, `stroke="${INK}" stroke-width="5"`),
     text(MARGIN, top + 36, 46, texts.total, { weight: 800 }),
     text(WIDTH - MARGIN, top + 36, 46, amount(sale.total, site.currency, texts), { anchor: 'end', weight: 800 }),
@@ -84,10 +84,10 @@ function sums(sale: SaleView, top: number, site: TicketSite, texts: PrintTexts):
     ...(kind === 'split' ? [[texts.paid.card, sale.total - given] satisfies [string, number]] : []),
     ...(kind === 'cash' ? [[texts.change, change] satisfies [string, number]] : []),
   ];
-  deps.push(
+  parts.push(
     ...(kind === 'free'
       ? [text(MARGIN, top + 92, 30, texts.paid.free)]
       : rows.map(([name, cents], index) => row(top + 92 + index * 42, name, cents))),
   );
-  return deps.join('');
+  return parts.join('');
 }

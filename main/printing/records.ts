@@ -13,7 +13,7 @@ const localizedMessageSchema = z.object({
 });
 
 /** Compares job ids numerically, because the jobs of one order differ only in a number at the end. */
-const inOrder = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
+const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
 
 const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),
@@ -71,7 +71,7 @@ export class Records {
   /** Loads the saved queue. Anything that can't be read is logged and skipped. */
   async load(): Promise<SavedQueue> {
     const [jobs, [choice = null]] = await Promise.all([this.jobs.load(), this.choice.load()]);
-    return { records: this, jobs: jobs.sort((a, b) => a.at - b.at || inOrder(a.id, b.id)), choice };
+    return { records: this, jobs: jobs.sort((a, b) => a.at - b.at || compareIds(a.id, b.id)), choice };
   }
 
   /** Saves new jobs. If it fails, none of them is saved. */

@@ -65,41 +65,41 @@ function letterWidth(letter: string): number {
 }
 
 /** Fits a text on one line with the largest font between `minSize` and `size`. If none fits, the text is truncated. */
-export function fitted(
+export function fitText(
   content: string,
   width: number,
   size: number,
-  least: number,
+  minSize: number,
   spacing = 0,
 ): { readonly size: number; readonly content: string } {
   const room = width - spacing * content.length;
   const type = Math.min(size, Math.floor(room / measureText(content)));
-  return type >= least ? { size: type, content } : { size: least, content: shortened(content, width, least, spacing) };
+  return type >= minSize ? { size: type, content } : { size: minSize, content: truncate(content, width, minSize, spacing) };
 }
 
 /** Breaks a name into lines that fit a field. A long name gets a smaller font, and a very long one is cut. */
-export function wrapped(
+export function wrapText(
   name: string,
   width: number,
   height: number,
   size: number,
-  least: number,
+  minSize: number,
 ): { readonly size: number; readonly leading: number; readonly lines: readonly string[] } {
   const words = name.split(/\s+/).filter((word) => word !== '');
-  for (let type = size; type > least; type -= 2) {
-    const lines = broken(words, width / type);
+  for (let type = size; type > minSize; type -= 2) {
+    const lines = breakLines(words, width / type);
     if (words.every((word) => measureText(word) * type <= width) && lines.length * type * LEADING <= height)
       return { size: type, leading: type * LEADING, lines };
   }
-  const leading = least * LEADING;
-  const lines = broken(words, width / least);
+  const leading = minSize * LEADING;
+  const lines = breakLines(words, width / minSize);
   const room = Math.floor(height / leading);
   const kept = lines.slice(0, room);
-  if (lines.length > room) kept[room - 1] = shortened(lines.slice(room - 1).join(' '), width, least);
-  return { size: least, leading, lines: kept };
+  if (lines.length > room) kept[room - 1] = truncate(lines.slice(room - 1).join(' '), width, minSize);
+  return { size: minSize, leading, lines: kept };
 }
 
-function shortened(content: string, width: number, size: number, spacing = 0): string {
+function truncate(content: string, width: number, size: number, spacing = 0): string {
   const wide = (text_: string) => measureText(text_) * size + spacing * text_.length;
   if (wide(content) <= width) return content;
   const letters = [...content];
@@ -108,7 +108,7 @@ function shortened(content: string, width: number, size: number, spacing = 0): s
 }
 
 /** Breaks words into lines of at most `width` font sizes. A word that is wider than a line is split. */
-function broken(words: readonly string[], width: number): string[] {
+function breakLines(words: readonly string[], width: number): string[] {
   const lines: string[] = [''];
   for (const word of words) {
     const last = lines.at(-1)!;

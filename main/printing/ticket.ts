@@ -2,7 +2,7 @@ import type { SaleView } from '../../shared/api/service';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import { formatDate, formatTime, money, type PrintTexts } from './format';
-import { box, escapeXml, fitted, INK, line, measureText, PAPER, qr, type Style, text, wrapped } from './svg';
+import { box, escapeXml, fitText, INK, line, measureText, PAPER, qr, type Style, text, wrapText } from './svg';
 
 export const TICKET_WIDTH_MM = 80;
 export const TICKET_HEIGHT_MM = 127;
@@ -43,19 +43,19 @@ export function ticketSvg(drawing: TicketDrawing): string {
   const texts = CATALOGUES[drawing.language].paper;
   const { item, number } = drawing;
   const label = escapeXml(`${texts.ticket} ${number}, ${item.eventName}`);
-  const deps = [
+  const parts = [
     box(0, 0, WIDTH, HEIGHT, `fill="${PAPER}"`),
-    head(drawing, texts),
-    facts(drawing, texts),
-    tear(),
-    stub(drawing, texts),
+    drawHeader(drawing, texts),
+    drawDetails(drawing, texts),
+    drawTearLine(),
+    drawStub(drawing, texts),
     drawing.sale.status === 'live' ? '' : voidStamp(texts),
   ];
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${deps.join('')}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${HEIGHT}" width="${TICKET_WIDTH_MM}mm" height="${TICKET_HEIGHT_MM}mm" role="img" aria-label="${label}">${parts.join('')}</svg>`;
 }
 
 /** Draws the black header with the event's name, large enough to be read across a counter. */
-function head({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
+function drawHeader({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): string {
   const place = (site.place || site.id).toUpperCase();
   const live = sale.status === 'live';
   const mark = (live ? (copy === 0 ? texts.admit : texts.copy(copy)) : texts.void).toUpperCase();
@@ -66,7 +66,7 @@ function head({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): str
       text(WIDTH - MARGIN - width / 2, 85, 30, mark, { anchor: 'middle', weight: 800, spacing: 3 })
     : text(WIDTH - MARGIN, 85, 25, mark, { anchor: 'end', weight: 600, spacing: 3, fill: PAPER });
   const room = INNER - width - 20;
-  const title = wrapped(item.eventName, INNER, 270, 84, 36);
+  const title = wrapText(item.eventName, INNER, 270, 84, 36);
   // Centred in the space below the first line.
   const first = 130 + (250 - title.lines.length * title.leading) / 2 + title.size * 0.85;
   const lines = title.lines.map((words_, index) =>
@@ -81,7 +81,7 @@ function head({ sale, item, copy, site }: TicketDrawing, texts: PrintTexts): str
 }
 
 /** Date, time, category and price, each with a label. */
-function facts({ item, site }: TicketDrawing, texts: PrintTexts): string {
+function drawDetails({ item, site }: TicketDrawing, texts: PrintTexts): string {
   const date = item.starts === null ? texts.open : formatDate(item.starts, site.timeZone, texts);
   const time = item.starts === null ? '' : formatTime(item.starts, site.timeZone, texts);
   const price = money(item.price, site.currency, texts);
@@ -98,7 +98,7 @@ function facts({ item, site }: TicketDrawing, texts: PrintTexts): string {
 }
 
 /** The perforation, with notches at both ends. */
-function tear(): string {
+function drawTearLine(): string {
   const notch = (x: number) => `<circle cx="${x}" cy="${TEAR}" r="26" fill="${PAPER}" stroke="${INK}" stroke-width="3"/>`;
   return (
     line(MARGIN, TEAR, WIDTH - MARGIN, TEAR, `stroke="${INK}" stroke-width="5" stroke-dasharray="1 17" stroke-linecap="round"`) +
@@ -107,16 +107,16 @@ function tear(): string {
   );
 }
 
-function stub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTexts): string {
+function drawStub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTexts): string {
   const left = MARGIN + QR_SIZE + 34;
   const width = WIDTH - MARGIN - left;
   const top = 752;
-  const digits = fitted(String(number), width, 150, 40).size;
+  const digits = fitText(String(number), width, 150, 40).size;
   const small = (y: number, name: string, value: string) =>
     text(left, y, 20, name.toUpperCase(), { weight: 500, spacing: 2 }) + oneLine(left, y + 38, value, width, 34, 20, { weight: 700 });
   const mark = sale.status !== 'live' ? texts.void : copy > 0 ? texts.copy(copy) : null;
   const which = ` · ${number}${mark === null ? '' : ` · ${mark.toUpperCase()}`}`;
-  const event = fitted(item.event, INNER - measureText(which) * 21, 21, 21).content;
+  const event = fitText(item.event, INNER - measureText(which) * 21, 21, 21).content;
   return [
     qr(code, MARGIN - 18, top - 18, QR_SIZE + 36),
     text(left, top + 22, 20, texts.ticket.toUpperCase(), { weight: 500, spacing: 2 }),
@@ -132,12 +132,12 @@ function stub({ sale, item, number, code, copy }: TicketDrawing, texts: PrintTex
 
 /** Draws VOID across the whole page, so that nobody mistakes it for a valid ticket. */
 export function voidStamp(texts: PrintTexts): string {
-  const { size, content } = fitted(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
+  const { size, content } = fitText(texts.void.toUpperCase(), STAMP_WIDTH, 170, 80, STAMP_SPACING);
   return `<g transform="rotate(-32 ${WIDTH / 2} ${HEIGHT / 2})">${box(-40, HEIGHT / 2 - 130, WIDTH + 80, 200, `fill="${PAPER}" stroke="${INK}" stroke-width="10"`)}${text(WIDTH / 2, HEIGHT / 2 - 30 + size * 0.36, size, content, { anchor: 'middle', weight: 800, spacing: STAMP_SPACING })}</g>`;
 }
 
 /** Draws a text on one line, shrinking or truncating it to fit the width. */
-export function oneLine(x: number, y: number, content: string, width: number, size: number, least: number, style: Style): string {
-  const fits = fitted(content, width, size, least, style.spacing);
+export function oneLine(x: number, y: number, content: string, width: number, size: number, minSize: number, style: Style): string {
+  const fits = fitText(content, width, size, minSize, style.spacing);
   return text(x, y, fits.size, fits.content, style);
 }

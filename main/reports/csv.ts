@@ -17,7 +17,7 @@ export interface CsvFormat {
 
 /** Builds a CSV file (RFC 4180) for spreadsheets. Text that a spreadsheet would evaluate as a formula is escaped. */
 export class CsvTable {
-  private readonly deps: string[] = [BYTE_ORDER_MARK];
+  private readonly parts: string[] = [BYTE_ORDER_MARK];
   private count = -1;
 
   constructor(
@@ -34,11 +34,11 @@ export class CsvTable {
 
   add(rows: readonly (readonly CsvCell[])[]): void {
     this.count += rows.length;
-    this.deps.push(rows.map((row) => `${row.map((cell) => this.quoted(cell)).join(this.separator)}${LINE_END}`).join(''));
+    this.parts.push(rows.map((row) => `${row.map((cell) => this.quote(cell)).join(this.separator)}${LINE_END}`).join(''));
   }
 
   text(): string {
-    return this.deps.join('');
+    return this.parts.join('');
   }
 
   /** Where the comma is the decimal mark, spreadsheets expect another separator. */
@@ -46,7 +46,7 @@ export class CsvTable {
     return this.format.decimalComma ? ';' : ',';
   }
 
-  private quoted(cell: CsvCell): string {
+  private quote(cell: CsvCell): string {
     const text = this.cellText(cell);
     return /["\r\n]/.test(text) || text.includes(this.separator) ? `"${text.replaceAll('"', '""')}"` : text;
   }
@@ -54,7 +54,7 @@ export class CsvTable {
   private cellText(cell: CsvCell): string {
     const { decimalComma, currency, timeZone } = this.format;
     if (typeof cell === 'number') return String(cell);
-    if (typeof cell === 'string') return DATE.test(cell) ? `\t${cell}` : harmless(cell);
+    if (typeof cell === 'string') return DATE.test(cell) ? `\t${cell}` : escapeFormula(cell);
     if ('id' in cell) return asText(cell.id);
     if ('at' in cell) return new Date(wallClock(cell.at, timeZone)).toISOString().slice(0, 19).replace('T', ' ');
     const amount = plainMoney(cell.cents, currency);
@@ -67,13 +67,13 @@ const DATE = /^\d+\s?[-/.]\s?\d+/;
 
 /** Prefixes an invisible tab to an id that a spreadsheet would convert, such as sale 12.10 to the number 12.1, or "mar-4" to a date. */
 function asText(id: string): string {
-  return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : harmless(id);
+  return /^(\d|[a-z]{3,9}\W?\d)/i.test(id) ? `\t${id}` : escapeFormula(id);
 }
 
 /**
  * Puts an apostrophe before text that begins like a formula. Japanese spreadsheets accept full-width signs, too, and where cells
  * are separated by semicolons, as in much of Europe, a formula may follow each of them.
  */
-function harmless(text: string): string {
+function escapeFormula(text: string): string {
   return text.replace(/^(?=[\t\r\n])|(^|[;\t\r\n])(?=[=+\-@\uFF1D\uFF0B\uFF0D\uFF20])/g, "$1'");
 }

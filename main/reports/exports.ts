@@ -86,21 +86,21 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
 /** One row per category, and one more for each refund of its tickets. */
 function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
-    const left = item.tickets.filter((_, place) => item.states[place] !== 'void');
-    const undone = sale.undone.flatMap((undoing) =>
-      undoing.items
+    const left = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
+    const reversed = sale.undone.flatMap((reversal) =>
+      reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
-        .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), undoing })),
+        .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), undoing: reversal })),
     );
-    return [{ tickets: left, undoing: null }, ...undone]
+    return [{ tickets: left, undoing: null }, ...reversed]
       .filter(({ tickets }) => tickets.length > 0)
-      .map(({ tickets, undoing }) => [
+      .map(({ tickets, undoing: reversal }) => [
         { id: sale.sale },
         { at: sale.at },
         sale.kiosk,
         { id: sale.clerk },
         sale.shift ?? '',
-        texts.statuses[undoing === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
+        texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
         texts.payments[sale.payment.kind],
         { id: item.event },
         item.eventName,
@@ -110,10 +110,10 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
         { cents: item.price },
         { cents: item.price * tickets.length },
         { id: sale.requestId },
-        undoing === null ? '' : { at: undoing.at },
-        { id: undoing?.clerk ?? '' },
-        { id: undoing?.approver ?? '' },
-        undoing?.reason ?? '',
+        reversal === null ? '' : { at: reversal.at },
+        { id: reversal?.clerk ?? '' },
+        { id: reversal?.approver ?? '' },
+        reversal?.reason ?? '',
       ]);
   });
 }

@@ -3,7 +3,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 /** All time zones change and differ from UTC by multiples of a quarter of an hour. */
 const QUARTER_MS = 15 * MINUTE_MS;
 /** The size of the cache, which is enough for several years of opening hours. */
-const REMEMBERED_MAX = 100_000;
+const CACHE_MAX = 100_000;
 
 /** Finds the start of an hour in a time zone. */
 export class Hours {
@@ -21,7 +21,7 @@ export class Hours {
     this.minutes ??= new Intl.DateTimeFormat('en', { timeZone: this.timeZone(), minute: 'numeric' });
     const begin = quarter * QUARTER_MS;
     const start = begin - ((Number(this.minutes.format(begin)) * MINUTE_MS) % HOUR_MS);
-    if (this.starts.size >= REMEMBERED_MAX) this.starts.clear();
+    if (this.starts.size >= CACHE_MAX) this.starts.clear();
     this.starts.set(quarter, start);
     return start;
   }

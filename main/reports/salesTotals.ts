@@ -16,7 +16,7 @@ interface Cell {
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly payment: PaymentKind;
-  readonly figures: Readonly<Record<Scope, Mutable>>;
+  readonly figures: Readonly<Record<Scope, MutableFigures>>;
 }
 
 /** A sale of several lines counts once for the site, once for each of its events, and once for each of its categories. */
@@ -25,7 +25,7 @@ type Scope = (typeof SCOPES)[number];
 
 type Line = SaleFacts['lines'][number];
 
-type Mutable = { -readonly [K in keyof Figures]: Figures[K] };
+type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
@@ -41,8 +41,8 @@ export interface TotalsDeps {
 export class SalesTotals {
   private cells = new Map<string, Cell>();
   private counted: Tickets | null = null;
-  private sale = 0;
-  private undone = 0;
+  private nextSale = 0;
+  private nextReversal = 0;
   private corrections = 0;
   private running: Promise<void> = Promise.resolve();
 
@@ -65,8 +65,8 @@ export class SalesTotals {
     for (let left = SLICE; ; left -= 1) {
       const tickets = this.deps.tickets();
       if (tickets !== this.counted || tickets.sales.corrections !== this.corrections) this.restart(tickets);
-      if (this.sale < tickets.sales.count) this.count(tickets);
-      else if (this.undone < tickets.undone.count) this.countBack(tickets);
+      if (this.nextSale < tickets.sales.count) this.count(tickets);
+      else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
       else return;
       if (left > 0) continue;
       left = SLICE;
@@ -79,32 +79,34 @@ export class SalesTotals {
     this.cells = new Map();
     this.counted = tickets;
     this.corrections = tickets.sales.corrections;
-    this.sale = tickets.sales.first;
-    this.undone = 0;
+    this.nextSale = tickets.sales.first;
+    this.nextReversal = 0;
   }
 
   private count(tickets: Tickets): void {
-    const facts = tickets.sales.facts(this.sale);
-    this.sale += 1;
+    const facts = tickets.sales.facts(this.nextSale);
+    this.nextSale += 1;
     if (facts !== null) this.add(facts, facts, 1);
   }
 
-  private countBack(tickets: Tickets): void {
-    const undone = tickets.undone.read(this.undone);
-    this.undone += 1;
-    const facts = tickets.sales.facts(undone.sale);
+  private countReversal(tickets: Tickets): void {
+    const reversal = tickets.reversals.read(this.nextReversal);
+    this.nextReversal += 1;
+    const facts = tickets.sales.facts(reversal.sale);
     if (facts === null) return;
     // A sale that was cancelled before anybody had a ticket counts as if it had never been made.
-    if (undone.status === 'cancelled') this.add(facts, facts, -1);
+    if (reversal.status === 'cancelled') this.add(facts, facts, -1);
     else {
-      const refunds = tickets.undone.ofSale(undone.sale);
-      const soFar = refunds.slice(0, refunds.findIndex(({ places }) => places[0] === undone.places[0]) + 1).flatMap(({ places }) => places);
-      const refunded = selectLines(facts.lines, (place) => undone.places.includes(place));
+      const refunds = tickets.reversals.findBySale(reversal.sale);
+      const soFar = refunds
+        .slice(0, refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === reversal.ticketIndexes[0]) + 1)
+        .flatMap(({ ticketIndexes }) => ticketIndexes);
+      const refunded = selectLines(facts.lines, (index) => reversal.ticketIndexes.includes(index));
       this.add(
         { ...facts, lines: refunded },
-        undone,
+        reversal,
         'back',
-        selectLines(facts.lines, (place) => !soFar.includes(place)),
+        selectLines(facts.lines, (index) => !soFar.includes(index)),
       );
     }
   }
@@ -145,7 +147,7 @@ export class SalesTotals {
     const key = `${of.hour} ${of.event} ${of.category} ${of.kiosk} ${of.payment} ${of.clerk}`;
     const known = this.cells.get(key);
     if (known !== undefined) return known;
-    const cell = { ...of, figures: { site: nothing(), event: nothing(), category: nothing() } };
+    const cell = { ...of, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
     this.cells.set(key, cell);
     return cell;
   }
@@ -154,7 +156,7 @@ export class SalesTotals {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const only = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    const totals = nothing();
+    const totals = zeroFigures();
     const [events, categories] = [new Groups<number>(), new Groups<string>()];
     const [hours, kiosks, clerks, payments] = [
       new Groups<number>(),
@@ -166,9 +168,9 @@ export class SalesTotals {
     for (const cell of [...this.cells.values()]) {
       if (cell.hour < from || cell.hour >= to || (only !== undefined && cell.event !== only)) continue;
       for (const group of [totals, hours.of(cell.hour), kiosks.of(cell.kiosk), clerks.of(cell.clerk), payments.of(cell.payment)])
-        include(group, only === undefined ? cell.figures.site : cell.figures.event);
-      include(events.of(cell.event), cell.figures.event);
-      include(categories.of(`${cell.event} ${cell.category}`), cell.figures.category);
+        addFigures(group, only === undefined ? cell.figures.site : cell.figures.event);
+      addFigures(events.of(cell.event), cell.figures.event);
+      addFigures(categories.of(`${cell.event} ${cell.category}`), cell.figures.category);
       left -= 1;
       if (left > 0) continue;
       left = SLICE;
@@ -180,42 +182,42 @@ export class SalesTotals {
       totals,
       events: states.flatMap(({ id, name, capacity, remaining }, index) => {
         if (only !== undefined && index !== only) return [];
-        const known = tickets.event(index).categories.map((category, place) => ({
+        const known = tickets.event(index).categories.map((category, categoryIndex) => ({
           category: category.id,
           name: category.name,
-          ...(categories.get(`${index} ${place}`) ?? nothing()),
+          ...(categories.get(`${index} ${categoryIndex}`) ?? zeroFigures()),
         }));
-        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? nothing()), categories: known }];
+        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? zeroFigures()), categories: known }];
       }),
       hours: hours.list((a, b) => a - b).map(([start, figures]) => ({ from: start, ...figures })),
       kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
       clerks: clerks
         .list((a, b) => (a < b ? -1 : 1))
         .map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
-      payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? nothing()) })),
+      payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? zeroFigures()) })),
     };
   }
 }
 
 /** Reduces the lines of a sale to the tickets whose indexes are wanted. */
-function selectLines(lines: SaleFacts['lines'], isWanted: (place: number) => boolean): SaleFacts['lines'] {
+function selectLines(lines: SaleFacts['lines'], isWanted: (index: number) => boolean): SaleFacts['lines'] {
   let first = 0;
-  const deps = lines.map((line) => {
+  const parts = lines.map((line) => {
     const start = first;
     first += line.tickets;
     const tickets = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isWanted).length;
     return { ...line, tickets, cents: (line.cents / line.tickets) * tickets };
   });
-  return deps.filter(({ tickets }) => tickets > 0);
+  return parts.filter(({ tickets }) => tickets > 0);
 }
 
 class Groups<K> {
-  private readonly byKey = new Map<K, Mutable>();
+  private readonly byKey = new Map<K, MutableFigures>();
 
-  of(key: K): Mutable {
+  of(key: K): MutableFigures {
     const known = this.byKey.get(key);
     if (known !== undefined) return known;
-    const figures = nothing();
+    const figures = zeroFigures();
     this.byKey.set(key, figures);
     return figures;
   }
@@ -230,11 +232,11 @@ class Groups<K> {
   }
 }
 
-function nothing(): Mutable {
+function zeroFigures(): MutableFigures {
   return { sales: 0, tickets: 0, cents: 0, backSales: 0, backTickets: 0, backCents: 0 };
 }
 
-function include(sum: Mutable, { sales, tickets, cents, backSales, backTickets, backCents }: Figures): void {
+function addFigures(sum: MutableFigures, { sales, tickets, cents, backSales, backTickets, backCents }: Figures): void {
   sum.sales += sales;
   sum.tickets += tickets;
   sum.cents += cents;

@@ -21,7 +21,7 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
   const begun = performance.now();
   const tickets = current();
   const own = (query.before === undefined ? (unreported?.() ?? []) : []).filter(
-    (sale) => fits(sale, query) && isMeant(sale, query.text ?? '', readCode),
+    (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
   );
   const done = (sales: readonly SaleView[], next: number | null): SearchPage => ({
     sales: [...own.toReversed(), ...sales],
@@ -32,8 +32,8 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
   const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return done([], null);
   if (text !== '' && !NUMBER.test(text)) {
-    const sale = named(text, tickets, readCode);
-    return done(sale !== null && fits(sale, query) ? [sale] : [], null);
+    const sale = findByText(text, tickets, readCode);
+    return done(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
   const found: SaleView[] = [];
@@ -48,7 +48,7 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
 }
 
 /** The sale with this id, request id or ticket code. */
-function named(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
+function findByText(text: string, tickets: Tickets, readCode: (text: string) => CodeCheck): SaleView | null {
   if (saleIdSchema.safeParse(text).success) return tickets.sale(text);
   const ofRequest = tickets.findSaleByRequest(text);
   if (ofRequest !== null) return ofRequest;
@@ -57,14 +57,14 @@ function named(text: string, tickets: Tickets, readCode: (text: string) => CodeC
 }
 
 /** Reports whether a search text matches an unreported sale, which the indexes of `Tickets` don't know. */
-function isMeant({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
+function matchesText({ sale, requestId, items }: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   if (NUMBER.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
   if (['', sale, requestId].includes(text)) return true;
   const code = readCode(text);
   return code.ok && code.sale === sale;
 }
 
-function fits(sale: SaleView, { event, from, to, kiosk, clerk, payment, status, shift }: SearchQuery): boolean {
+function matchesFilters(sale: SaleView, { event, from, to, kiosk, clerk, payment, status, shift }: SearchQuery): boolean {
   return (
     (event === undefined || sale.items.some((item) => item.event === event)) &&
     (from === undefined || sale.at >= from) &&

@@ -4,7 +4,7 @@ import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '..
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
-import { holds } from '../printing/jobs';
+import { includesTicket } from '../printing/jobs';
 import { LISTED_MAX } from './unprintedSales';
 
 /** The list is updated at most this often. */
@@ -70,7 +70,8 @@ export class OpenSales {
     const queued = jobs.filter((job) => isOnItsWay(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
     return sale.items.some(
       ({ event, cancelled, tickets, confirmed, states }) =>
-        !cancelled && tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !holds(queued, { event, number })),
+        !cancelled &&
+        tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !includesTicket(queued, { event, number })),
     );
   }
 

@@ -15,7 +15,7 @@ import { nameIdSchema } from '../../shared/domain/site';
 import { appError } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
 import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
-import { holds, type TicketName } from '../printing/jobs';
+import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeFresh } from '../reports/exportFiles';
 import { runLine } from './consoleLine';
 import type { OpenSales } from './openSales';
@@ -110,12 +110,12 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     return found;
   };
   /** Whoever sells may print originals. A copy needs the permission to reprint. */
-  const printAccess = (id: string, tickets: readonly TicketName[] | undefined, receipt = false): Access => {
+  const printAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0 } = service.sale(id) ?? {};
     const claimed = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
     );
-    const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || holds(tickets, ticket));
+    const isCopy = receipt ? receipts > 0 : claimed.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
   const jobOfFile = (file: string) => queue.view().jobs.find((job) => job.file === file);

@@ -213,18 +213,18 @@ const REDS: readonly Red[] = [
     name: 'lets a request that cancels itself take effect twice',
     variant: {
       spoil: (tickets) => {
-        const inner = tickets as unknown as { execute(command: { op: string }, slot: number, index: number): unknown };
-        const { execute } = inner;
+        const inner = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
+        const { applyCommand } = inner;
         // Under another name the command is not itself.
-        inner.execute = (command, slot, index) =>
-          execute.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
+        inner.applyCommand = (command, slot, index) =>
+          applyCommand.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
       },
     },
     caughtBy: /takes effect a second time/,
   },
   {
     name: 'forgets refusals',
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).requests.refusals, { find: () => null }) },
+    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).requests.recent, { find: () => null }) },
     caughtBy: /exactly once|one answer|duplicate/,
   },
   {
@@ -333,7 +333,7 @@ const RESERVE_REDS: readonly Red[] = [
 interface Tables {
   readonly sales: { ofRequest(id: string): object | null };
   readonly admissions: object;
-  readonly requests: { readonly refusals: object };
+  readonly requests: { readonly recent: object };
 }
 
 function tablesOf(tickets: Tickets): Tables {

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { fileSize, madeAt, writeDurably } from './files';
+import { birthTime, fileSize, writeDurably } from './files';
 
 /**
  * An anchor makes it possible to distinguish a file from a copy of it. The anchor is an empty file next to the real one. It is never
@@ -25,7 +25,7 @@ export async function ensureAnchor(file: string): Promise<string> {
 /** Reports whether a file is a copy. Only a file from an earlier version can be `unknown`. @throws the system's error */
 export async function checkOrigin(file: string, recorded: Origin): Promise<'original' | 'copy' | 'unknown'> {
   if (recorded.anchor === undefined) {
-    if (recorded.made !== (await madeAt(file))) return 'copy';
+    if (recorded.made !== (await birthTime(file))) return 'copy';
     return process.platform === 'linux' && recorded.made !== '0' ? 'original' : 'unknown';
   }
   const anchor = anchorFile(file);

@@ -90,7 +90,7 @@ export class Archive {
   private spare: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
   private readonly cache = new Map<string, readonly AppliedEntry[]>();
   /** The newest slot when the archive was opened. */
-  private foundTo: Slot = 0;
+  private lastAtOpen: Slot = 0;
 
   private constructor(data: string) {
     this.folder = path.join(data, ARCHIVE_FOLDER);
@@ -105,12 +105,12 @@ export class Archive {
     for (const name of (await readdir(archive.folder)).sort()) {
       const [, first, last] = SEALED_NAME.exec(name) ?? [];
       if (first !== undefined && last !== undefined) archive.sealed.push({ first: Number(first), last: Number(last) });
-      else if (OPEN_NAME.test(name)) await archive.sealLeft(name);
+      else if (OPEN_NAME.test(name)) await archive.sealLeftover(name);
       else if (name.endsWith(UNFINISHED)) await rm(path.join(archive.folder, name));
     }
     archive.sealed.sort((a, b) => a.first - b.first || b.last - a.last);
     archive.sealed = archive.sealed.filter(({ last }, index, all) => all.slice(0, index).every((before) => before.last < last));
-    archive.foundTo = archive.last;
+    archive.lastAtOpen = archive.last;
     return archive;
   }
 
@@ -155,7 +155,7 @@ export class Archive {
     const file = this.sealed.find(({ first, last }) => first <= from && from <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : cut(entries.slice(from - file.first), bytes);
+    return entries === null ? [] : takeBytes(entries.slice(from - file.first), bytes);
   }
 
   /** Like `read`, but returns the entries that end at slot `to`. */
@@ -165,7 +165,7 @@ export class Archive {
     const file = this.sealed.find(({ first, last }) => first <= to && to <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : cut(entries.slice(0, to - file.first + 1).reverse(), bytes).toReversed();
+    return entries === null ? [] : takeBytes(entries.slice(0, to - file.first + 1).reverse(), bytes).toReversed();
   }
 
   /**
@@ -198,7 +198,7 @@ export class Archive {
 
   private async appendAll(entries: readonly AppliedEntry[]): Promise<void> {
     // State hashes are chained: if they agree in one slot, everything before it is the same.
-    const again = entries.find(({ slot }) => slot === this.foundTo);
+    const again = entries.find(({ slot }) => slot === this.lastAtOpen);
     if (again !== undefined) {
       const [known] = await this.read(again.slot, 1);
       if (known !== undefined && known.hash !== again.hash) throw new StorageError('damaged', localized('history_contradicts', again.slot));
@@ -237,7 +237,7 @@ export class Archive {
   }
 
   /** Seals the complete lines of a file that an earlier run left open. The journal has the remaining entries. */
-  private async sealLeft(name: string): Promise<void> {
+  private async sealLeftover(name: string): Promise<void> {
     const file = path.join(this.folder, name);
     const first = Number(OPEN_NAME.exec(name)![1]);
     const entries = decodeEntries(await readWhole(file), first);
@@ -253,7 +253,7 @@ export class Archive {
     const entries = await readEntries(name, file.first);
     if (entries.length !== file.last - file.first + 1) {
       this.sealed = this.sealed.filter((other) => other !== file);
-      await rename(name, `${name}.damaged`).catch(unlessGone);
+      await rename(name, `${name}.damaged`).catch(ignoreMissing);
       return null;
     }
     this.cache.set(name, entries);
@@ -287,7 +287,7 @@ async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
   }
 }
 
-function unlessGone(error: NodeJS.ErrnoException): void {
+function ignoreMissing(error: NodeJS.ErrnoException): void {
   if (error.code !== 'ENOENT') throw error;
 }
 
@@ -297,7 +297,7 @@ async function writeBytes(handle: FileHandle, bytes: Buffer): Promise<void> {
 }
 
 /** Returns the first entries that fit into `bytes`, but at least one. */
-function cut(entries: readonly AppliedEntry[], bytes: number): readonly AppliedEntry[] {
+function takeBytes(entries: readonly AppliedEntry[], bytes: number): readonly AppliedEntry[] {
   let sum = 0;
   const end = entries.findIndex((entry, index) => {
     sum += JSON.stringify(entry).length;

@@ -16,7 +16,7 @@ export class StorageError extends AppError {
 }
 
 /** Returns the error for an intact file that a newer version wrote. Its votes still count, so it must not be quarantined. */
-export function newer(file: string): StorageError {
+export function newerFormatError(file: string): StorageError {
   return new StorageError('newer', localized('data_newer', file));
 }
 

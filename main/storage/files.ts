@@ -65,13 +65,13 @@ export async function syncFolder(folder: string): Promise<void> {
  * Returns the birth time of a file in the form that versions without anchors (see `anchor.ts`) use to detect a copy. It is still recorded
  * so that a kiosk can be downgraded to such a version.
  */
-export async function madeAt(file: string | FileHandle): Promise<string> {
+export async function birthTime(file: string | FileHandle): Promise<string> {
   if (process.platform === 'win32') return 'unknown';
   return String((await (typeof file === 'string' ? stat(file, { bigint: true }) : file.stat({ bigint: true }))).birthtimeNs);
 }
 
 /** The contents of a new file: text (written as UTF-8), bytes, a stream, or a function that makes the text from its `birthTime`. */
-export type Contents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
+export type FileContents = string | Uint8Array | AsyncIterable<Uint8Array> | ((made: string) => string);
 
 /** When each write in flight began, by the monotonic clock. */
 const writesInFlight = new Map<string, number>();
@@ -93,14 +93,14 @@ export function findStalledWrite(ms: number): string | null {
  * @param mode permission bits; by default only the owner has access
  * @throws the error of the system or the stream
  */
-export async function writeDurably(file: string, contents: Contents, mode = FILE_MODE): Promise<void> {
+export async function writeDurably(file: string, contents: FileContents, mode = FILE_MODE): Promise<void> {
   await watchWrite(file, replaceFile(file, contents, mode));
 }
 
-async function replaceFile(file: string, contents: Contents, mode: number): Promise<void> {
+async function replaceFile(file: string, contents: FileContents, mode: number): Promise<void> {
   const temporary = `${file}${UNFINISHED}`;
   const fill = async (handle: FileHandle) => {
-    const data = typeof contents === 'function' ? contents(await madeAt(handle)) : contents;
+    const data = typeof contents === 'function' ? contents(await birthTime(handle)) : contents;
     for await (const chunk of typeof data === 'string' || ArrayBuffer.isView(data) ? [data] : data) await handle.writeFile(chunk);
     await handle.sync();
   };
@@ -121,7 +121,7 @@ async function replaceFile(file: string, contents: Contents, mode: number): Prom
  * Like `writeDurably`, but never replaces a file. It claims the name with an empty file first, which a crash may leave behind.
  * @throws the system's error: EEXIST if the name is taken
  */
-export async function createDurably(file: string, contents: Contents): Promise<void> {
+export async function createDurably(file: string, contents: FileContents): Promise<void> {
   await (await open(file, 'wx', FILE_MODE)).close();
   try {
     await writeDurably(file, contents);
@@ -155,7 +155,7 @@ async function syncName(file: string): Promise<void> {
 }
 
 /** Saves a copy of a file's contents, truncates the file to `bytes`, and returns the path of the copy. @throws the system's error */
-export async function cutAside(file: string, bytes: number, contents: Buffer): Promise<string> {
+export async function backUpAndTruncate(file: string, bytes: number, contents: Buffer): Promise<string> {
   const mark = createHash('sha256').update(contents).digest('hex').slice(0, 12);
   const copy = `${file}.torn-${mark}`;
   await writeDurably(copy, contents);

@@ -3,7 +3,7 @@ import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
-import { createDurably, FILE_MODE, FOLDER_MODE, fileSize, madeAt, makeFolder } from './files';
+import { birthTime, createDurably, FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from './files';
 
 const DIGITS = 16;
 
@@ -45,9 +45,9 @@ export class HighWaterMark {
   }
 
   /** Raises the mark to a durable journal record. It does not wait for the write, because the mark's disk may hang too. */
-  note(last: number): void {
+  raise(last: number): void {
     this.next = last;
-    this.writing ??= this.writeNotes();
+    this.writing ??= this.flush();
   }
 
   async close(): Promise<void> {
@@ -56,7 +56,7 @@ export class HighWaterMark {
     this.handle = null;
   }
 
-  private async writeNotes(): Promise<void> {
+  private async flush(): Promise<void> {
     try {
       while (this.next > 0) {
         const line = Buffer.from(encodeMark(this.next));
@@ -72,7 +72,7 @@ export class HighWaterMark {
 }
 
 /** Records that a kiosk on this machine has stored sales of a site, so that the site is not bootstrapped again if its data are lost. */
-export async function noteSales(folder: string, data: string, uid: string): Promise<void> {
+export async function recordHasSales(folder: string, data: string, uid: string): Promise<void> {
   for (const file of markFiles(folder, data, salesMarkName(uid))) {
     const isWritten = await makeFolder(path.dirname(file), FOLDER_MODE)
       .then(() => createDurably(file, ''))
@@ -109,7 +109,7 @@ async function begin(file: string, last: number): Promise<FileHandle> {
   await makeFolder(path.dirname(file), FOLDER_MODE);
   const handle = await open(file, constants.O_WRONLY | constants.O_CREAT, FILE_MODE);
   try {
-    const text = Buffer.from(`${encodeMark(last)}${await madeAt(handle)}\n${await ensureAnchor(file)}\n`);
+    const text = Buffer.from(`${encodeMark(last)}${await birthTime(handle)}\n${await ensureAnchor(file)}\n`);
     await handle.write(text, 0, text.length, 0);
     await handle.truncate(text.length);
     return handle;

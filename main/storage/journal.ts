@@ -14,8 +14,8 @@ import {
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema } from '../log/values';
 import { type DataFile, openLog } from './dataFile';
-import { newer, StorageError } from './errors';
-import { cutAside, syncFolder } from './files';
+import { newerFormatError, StorageError } from './errors';
+import { backUpAndTruncate, syncFolder } from './files';
 import { scan } from './line';
 
 /** Version of the journal format. A kiosk refuses a newer one. */
@@ -94,10 +94,10 @@ export class JournalReader {
 
   /**
    * Loads one segment, and truncates a torn write at the end of the last one.
-   * @param marked whether the data folder has a marker, which proves that it had a journal
+   * @param hasMarker whether the data folder has a marker, which proves that it had a journal
    * @throws StorageError if the segment is damaged, has a newer format, or belongs to another kiosk or site
    */
-  async read(number: number, last: boolean, marked: boolean): Promise<void> {
+  async read(number: number, last: boolean, hasMarker: boolean): Promise<void> {
     const file = segmentFile(this.owner.folder, number);
     const bytes = await readFile(file);
     const result = scan(bytes);
@@ -105,12 +105,12 @@ export class JournalReader {
     if (bad && (result.tail === 'damaged' || !last)) throw this.damaged(file, `is damaged at byte ${result.at}`);
     if (result.payloads.length === 0) {
       // Only the last segment may lack a complete head: a crash came before its first record.
-      if (!last || (this.head === null && marked)) throw this.damaged(file, 'is empty');
+      if (!last || (this.head === null && hasMarker)) throw this.damaged(file, 'is empty');
       await this.dropUnused(file, bytes);
       return;
     }
     if (bad) {
-      const copy = await cutAside(file, result.goodBytes, bytes);
+      const copy = await backUpAndTruncate(file, result.goodBytes, bytes);
       this.notes.push(
         `the last write was cut short by a crash: ${bytes.length - result.goodBytes} bytes cut from ${file}, copied to ${copy}`,
       );
@@ -125,7 +125,7 @@ export class JournalReader {
   private async dropUnused(file: string, bytes: Buffer): Promise<void> {
     if (bytes.length > 0)
       this.notes.push(
-        `a new segment of the journal was cut short by a crash before it was used; copied to ${await cutAside(file, 0, bytes)}`,
+        `a new segment of the journal was cut short by a crash before it was used; copied to ${await backUpAndTruncate(file, 0, bytes)}`,
       );
     await rm(file);
     await syncFolder(this.owner.folder);
@@ -147,9 +147,9 @@ export class JournalReader {
     const version = (value as { version?: unknown } | undefined)?.version;
     if (version === undefined) throw this.damaged(file, 'does not begin with its head');
     const parsed = headSchema.safeParse(value);
-    if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newer(file);
+    if (Number(version) > JOURNAL_VERSION || !parsed.success) throw newerFormatError(file);
     const head = parsed.data;
-    refuseForeign(this.owner, head.kiosk, head.uid);
+    checkOwner(this.owner, head.kiosk, head.uid);
     const { summary } = this;
     if (this.head === null) {
       // The head of the oldest remaining segment summarizes the deleted ones.
@@ -170,7 +170,7 @@ export class JournalReader {
 
   private takeRecord(file: string, value: unknown): void {
     const parsed = journalRecordSchema.safeParse(value);
-    if (!parsed.success) throw newer(file);
+    if (!parsed.success) throw newerFormatError(file);
     this.records.push(parsed.data);
     this.summary.add(parsed.data);
     const segment = this.segments.at(-1)!;
@@ -188,7 +188,7 @@ export function recordSlot(record: JournalRecord): Slot {
 }
 
 /** Checks that a data folder belongs to this kiosk and site. @throws StorageError if it does not */
-export function refuseForeign(options: JournalOwner, kiosk: number, uid: string): void {
+export function checkOwner(options: JournalOwner, kiosk: number, uid: string): void {
   if (kiosk !== options.kiosk) {
     throw new StorageError(
       'foreign',

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
-import { newer, StorageError } from './errors';
-import { cutAside, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
+import { newerFormatError, StorageError } from './errors';
+import { backUpAndTruncate, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
 import { markFiles } from './highWaterMark';
 import { scan } from './line';
 
@@ -25,7 +25,7 @@ export async function readLedger(file: string) {
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {
   return documents.map(({ record }) => {
     const parsed = ledgerRecordSchema.safeParse(record);
-    if (!parsed.success) throw newer(file);
+    if (!parsed.success) throw newerFormatError(file);
     return parsed.data;
   });
 }
@@ -37,14 +37,14 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
 export class LedgerFile {
   private readonly file: string;
   /** The paths at which the counter may be stored. `counter` is the one in use. */
-  private readonly places: readonly string[];
+  private readonly counterPaths: readonly string[];
   private counter: string | null = null;
   private data: DataFile | null = null;
   private appending: Promise<void> = Promise.resolve();
 
   constructor({ folder, marksFolder }: { readonly folder: string; readonly marksFolder: string }, incarnation: string) {
     this.file = path.join(folder, LEDGER);
-    this.places = markFiles(marksFolder, folder, `ledger-${incarnation}`);
+    this.counterPaths = markFiles(marksFolder, folder, `ledger-${incarnation}`);
   }
 
   /**
@@ -60,7 +60,7 @@ export class LedgerFile {
     const fault = read?.tail === 'damaged' ? DAMAGED : ledgerFault({ records: scanned, counted, ...folder });
     if (fault?.loses === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
-    if (read?.tail === 'torn') await cutAside(file, read.goodBytes, read.bytes);
+    if (read?.tail === 'torn') await backUpAndTruncate(file, read.goodBytes, read.bytes);
     if (scanned.length === 0) return [];
     this.data = await openLog(file, scanned.length);
     const records = parseRecords(file, await this.data.find());
@@ -70,7 +70,7 @@ export class LedgerFile {
       await appendToLog(this.data, [{ _id: records.length, record: records.at(-1) }]);
       notes.push(`the ledger ${file} ${fault.reason}: this kiosk keeps its vote, but no longer sells from the reserve that it had`);
     }
-    await count(await this.ensureCounter(), records.length);
+    await writeCounter(await this.ensureCounter(), records.length);
     return records;
   }
 
@@ -94,11 +94,11 @@ export class LedgerFile {
       this.data,
       records.map((record, index) => ({ _id: first + index, record })),
     );
-    await count(counter, this.data.lines);
+    await writeCounter(counter, this.data.lines);
   }
 
   private async ensureCounter(): Promise<string> {
-    this.counter ??= await makeCounter(this.places[0]!).catch(() => makeCounter(this.places[1]!));
+    this.counter ??= await makeCounter(this.counterPaths[0]!).catch(() => makeCounter(this.counterPaths[1]!));
     return this.counter;
   }
 
@@ -109,14 +109,14 @@ export class LedgerFile {
   private async readCounter(expected: boolean): Promise<number | null> {
     let highest: number | null = null;
     const errors: NodeJS.ErrnoException[] = [];
-    for (const place of this.places) {
-      const text = await readFile(place, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    for (const counterPath of this.counterPaths) {
+      const text = await readFile(counterPath, 'utf8').catch((error: NodeJS.ErrnoException) => {
         if (error.code !== 'ENOENT') errors.push(error);
         return '';
       });
       if (!/^\d+\n$/.test(text) || Number(text) < (highest ?? 0)) continue;
       highest = Number(text);
-      this.counter = place;
+      this.counter = counterPath;
     }
     if (expected && highest === null && errors.length > 0) throw errors[0];
     return highest;
@@ -127,10 +127,10 @@ async function makeCounter(file: string): Promise<string> {
   const folder = path.dirname(file);
   await makeFolder(folder, FOLDER_MODE);
   await syncFolder(path.dirname(folder));
-  await count(file, 0);
+  await writeCounter(file, 0);
   return file;
 }
 
-function count(file: string, records: number): Promise<void> {
+function writeCounter(file: string, records: number): Promise<void> {
   return writeDurably(file, `${records}\n`);
 }

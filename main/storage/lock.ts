@@ -34,7 +34,7 @@ async function listen(key: string, what: string): Promise<net.Server> {
     new StorageError('locked', `another process already uses ${what}; end it first, or give this kiosk a folder of its own`);
   const address = lockAddress(`quorum-kiosk-${createHash('sha256').update(key).digest('hex').slice(0, 32)}`);
   if (address.startsWith('/')) {
-    if (await answers(address)) throw inUse();
+    if (await isListening(address)) throw inUse();
     await rm(address, { force: true });
   }
   return new Promise((resolve, reject) => {
@@ -53,7 +53,7 @@ export function lockAddress(name: string): string {
   return process.platform === 'win32' ? `\\\\.\\pipe\\${name}` : path.join('/tmp', name);
 }
 
-function answers(file: string): Promise<boolean> {
+function isListening(file: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = net.connect(file);
     socket.once('connect', () => {

@@ -7,16 +7,16 @@ import { GITIGNORE } from './gitignore';
 export const RETIRED = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
-const STAYS = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
+const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
 /** Durably marks the data in the folder as not to be used again. */
 export async function retire(folder: string, reason: string): Promise<void> {
-  if (await retirement(folder)) return;
+  if (await readRetirement(folder)) return;
   await writeDurably(path.join(folder, RETIRED), `${JSON.stringify({ reason })}\n`);
 }
 
 /** Why the data in the folder must not be used again, or null. */
-export async function retirement(folder: string): Promise<string | null> {
+export async function readRetirement(folder: string): Promise<string | null> {
   const file = path.join(folder, RETIRED);
   if ((await fileSize(file)) === null) return null;
   try {
@@ -33,15 +33,15 @@ export async function retirement(folder: string): Promise<string | null> {
  * @throws the system's error
  */
 export async function quarantine(folder: string): Promise<string> {
-  const names = (await readdir(folder)).filter((name) => name !== RETIRED && !STAYS.has(name) && !name.endsWith('.sock'));
+  const names = (await readdir(folder)).filter((name) => name !== RETIRED && !KEPT_IN_PLACE.has(name) && !name.endsWith('.sock'));
   const base = path.join(folder, QUARANTINE_FOLDER);
   await mkdir(base, { recursive: true, mode: FOLDER_MODE });
   let number = (await readdir(base)).length + 1;
   while ((await fileSize(path.join(base, String(number)))) !== null) number += 1;
-  const aside = path.join(base, String(number));
-  await mkdir(aside, { mode: FOLDER_MODE });
-  for (const name of names) await rename(path.join(folder, name), path.join(aside, name));
-  await syncFolder(aside);
+  const quarantined = path.join(base, String(number));
+  await mkdir(quarantined, { mode: FOLDER_MODE });
+  for (const name of names) await rename(path.join(folder, name), path.join(quarantined, name));
+  await syncFolder(quarantined);
   await syncFolder(folder);
-  return aside;
+  return quarantined;
 }

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
-import { newer, StorageError } from './errors';
+import { newerFormatError, StorageError } from './errors';
 import { FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
@@ -54,7 +54,7 @@ export class SnapshotFolder {
     // The manifest's name may not be durable yet if an earlier run was killed while saving. Sync it before the older snapshot is
     // deleted.
     await syncFolder(this.folder);
-    await this.tidy(manifest);
+    await this.removeUnused(manifest);
     return snapshot;
   }
 
@@ -68,7 +68,7 @@ export class SnapshotFolder {
     const manifest: Manifest = { slot: snapshot.slot, hash: snapshot.hash, parts };
     await writeDurably(this.manifestFile(snapshot.slot), encodeLines([JSON.stringify({ _id: 1, m: manifest })]));
     for (const [index, part] of snapshot.parts.entries()) this.files.set(part.bytes, parts[index]!);
-    await this.tidy(manifest);
+    await this.removeUnused(manifest);
   }
 
   private manifestFile(slot: number): string {
@@ -92,7 +92,7 @@ export class SnapshotFolder {
     const { payloads, tail } = scan(await readWhole(file));
     if (tail !== 'whole' || payloads[0] === undefined) throw damaged(file);
     const parsed = manifestSchema.safeParse((JSON.parse(payloads[0]) as { m?: unknown }).m);
-    if (!parsed.success) throw newer(file);
+    if (!parsed.success) throw newerFormatError(file);
     if (this.manifestFile(parsed.data.slot) !== file) throw damaged(file);
     return parsed.data;
   }
@@ -120,7 +120,7 @@ export class SnapshotFolder {
   }
 
   /** Removes files that the newest snapshot does not need. */
-  private async tidy(manifest: Manifest): Promise<void> {
+  private async removeUnused(manifest: Manifest): Promise<void> {
     const needed = new Set([path.basename(this.manifestFile(manifest.slot)), ...manifest.parts.map(({ file }) => file)]);
     for (const name of await readdir(this.folder)) if (!needed.has(name)) await rm(path.join(this.folder, name), { force: true });
   }

@@ -1,4 +1,7 @@
-import { ZERO_BALLOT, compareBallots, type Ballot, type Incarnation, type Slot } from '../../shared/ballot';
+import { randomBytes } from 'node:crypto';
+import { chmod, readdir, readFile, rm } from 'node:fs/promises';
+import path from 'node:path';
+import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
@@ -7,19 +10,27 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn } from '../log/values';
 import { checkOrigin, ensureAnchor, type Origin } from './anchor';
 import { Archive } from './archive';
-import { appendToLog, openLog, type DataFile, type Document } from './dataFile';
-import { StorageError, ioError } from './errors';
+import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
+import { ioError, StorageError } from './errors';
 import { FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
 import { ignoreFolderInGit } from './gitignore';
-import { HighWaterMark, hadSales, noteSales, type MarkReading } from './highWaterMark';
-import { JOURNAL_VERSION, JournalReader, SEGMENT_NAME, Summary, recordSlot, refuseForeign, segmentFile, type Head, type JournalOwner, type SegmentInfo } from './journal';
+import { HighWaterMark, hadSales, type MarkReading, recordHasSales } from './highWaterMark';
+import {
+  checkOwner,
+  type Head,
+  JOURNAL_VERSION,
+  type JournalOwner,
+  JournalReader,
+  recordSlot,
+  SEGMENT_NAME,
+  type SegmentInfo,
+  Summary,
+  segmentFile,
+} from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
-import { lockFolder, type Lock } from './lock';
-import { RETIRED, quarantine, retire, retirement } from './quarantine';
+import { type Lock, lockFolder } from './lock';
+import { quarantine, RETIRED, readRetirement, retire } from './quarantine';
 import { SnapshotFolder } from './snapshots';
-import { randomBytes } from 'node:crypto';
-import { chmod, readFile, readdir, rm } from 'node:fs/promises';
-import path from 'node:path';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS = 5_000;
@@ -123,11 +134,11 @@ export class Store {
     try {
       if (this.segment.lines >= SEGMENT_RECORDS || this.segment.bytes >= SEGMENT_BYTES) await this.rotate();
       await appendToLog(this.segment, this.documents(records));
-      this.wrote(records);
-      this.highWaterMark.note(this.lastId);
-      if (!this.hasSales && records.some(handsOutNumbers)) {
+      this.track(records);
+      this.highWaterMark.raise(this.lastId);
+      if (!this.hasSales && records.some(allocatesTickets)) {
         this.hasSales = true;
-        await noteSales(this.options.marksFolder, this.options.folder, this.options.uid);
+        await recordHasSales(this.options.marksFolder, this.options.folder, this.options.uid);
       }
     } catch (error) {
       this.failed = ioError('journal', this.options.folder, error);
@@ -170,7 +181,7 @@ export class Store {
       const needed = this.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
       const first = needed ?? this.segments.at(-1)!.number + 1;
       await this.rotate(first, records);
-      this.highWaterMark.note(this.lastId);
+      this.highWaterMark.raise(this.lastId);
       while (this.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.segments.shift()!.number));
       await syncFolder(this.options.folder);
     } catch (error) {
@@ -194,7 +205,7 @@ export class Store {
     });
   }
 
-  private wrote(records: readonly JournalRecord[]): void {
+  private track(records: readonly JournalRecord[]): void {
     const segment = this.segments.at(-1)!;
     for (const record of records) {
       this.summary.add(record);
@@ -223,7 +234,7 @@ export class Store {
     const old = this.segment;
     this.segment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.documents(records)]);
     this.segments.push({ number, highest: 0 });
-    this.wrote(records);
+    this.track(records);
     await old.close();
   }
 
@@ -265,10 +276,10 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   let mayBootstrap = false;
   if (options.rejoin && (await readMarker(options).catch(() => null)) !== null) {
     // If the site is not bootstrapped yet, this kiosk must still be able to take part, or the site would never open.
-    mayBootstrap = !(await knowsLog(options));
+    mayBootstrap = !(await hasChosenEntries(options));
     await retire(folder, 'the operator asked for it');
   }
-  const retired = await retirement(folder);
+  const retired = await readRetirement(folder);
   if (retired !== null) return rejoin(options, lock, retired, mayBootstrap);
   try {
     return await restore(options, lock, notes);
@@ -281,10 +292,10 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
 }
 
 /** Reports whether the journal knows of a chosen entry. An unreadable journal is assumed to. */
-async function knowsLog(options: StoreOptions): Promise<boolean> {
+async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   const reader = new JournalReader(options, []);
   try {
-    const numbers = await segmentsIn(options.folder);
+    const numbers = await listSegments(options.folder);
     for (const number of numbers) await reader.read(number, number === numbers.at(-1), true);
     return reader.summary.chosen > 0;
   } catch {
@@ -293,7 +304,7 @@ async function knowsLog(options: StoreOptions): Promise<boolean> {
 }
 
 /** Numbers of the journal's segments, ascending. */
-async function segmentsIn(folder: string): Promise<number[]> {
+async function listSegments(folder: string): Promise<number[]> {
   return (await readdir(folder))
     .map((name) => SEGMENT_NAME.exec(name)?.[1])
     .filter((digits) => digits !== undefined)
@@ -303,7 +314,7 @@ async function segmentsIn(folder: string): Promise<number[]> {
 
 async function restore(options: StoreOptions, lock: Lock, notes: string[]): Promise<Store> {
   const { folder } = options;
-  const numbers = await segmentsIn(folder);
+  const numbers = await listSegments(folder);
   const owner = await readMarker(options);
   if (numbers.length === 0 && (owner !== null || (await fileSize(path.join(folder, LEDGER))) !== null))
     throw new StorageError('damaged', `the data folder ${folder} was in use, but its journal is gone`);
@@ -330,14 +341,17 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   const { records, summary, lastId, segments, promisedBefore } = reader;
   // Take the lock before reading the high-water mark, so that no other process can raise it afterwards.
   await lock.add(head.incarnation);
-  const marked = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
-  refuseCopy(options, owner, marked, lastId);
+  const markReading = await HighWaterMark.read(options.marksFolder, folder, head.incarnation);
+  checkNotOutdated(options, owner, markReading, lastId);
   const ledgerFile = new LedgerFile(options, head.incarnation);
-  const ledger = await ledgerFile.load({ original: owner !== null && owner.origin !== 'copy', journalIsCurrent: marked.original }, notes);
+  const ledger = await ledgerFile.load(
+    { original: owner !== null && owner.origin !== 'copy', journalIsCurrent: markReading.original },
+    notes,
+  );
   const archive = await Archive.open(folder);
-  const applied = await appliedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
+  const applied = await findArchivedBeyond(records, archive, Math.max(summary.chosen, snapshot?.slot ?? 0));
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
-  if (owner?.origin !== 'original' || !owner.hasAnchor) await mark(options, head.incarnation);
+  if (owner?.origin !== 'original' || !owner.hasAnchor) await writeMarker(options, head.incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
   const store = new Store(options, lock, {
     incarnation: head.incarnation,
@@ -366,7 +380,7 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
  * @param chosen the commit index according to the journal and the snapshot
  * @throws StorageError if the archive and the journal contradict each other
  */
-async function appliedBeyond(records: readonly JournalRecord[], archive: Archive, chosen: Slot): Promise<readonly JournalRecord[]> {
+async function findArchivedBeyond(records: readonly JournalRecord[], archive: Archive, chosen: Slot): Promise<readonly JournalRecord[]> {
   const applied: JournalRecord[] = [];
   for (let next = chosen + 1; next <= archive.last; ) {
     const page = await archive.read(next, APPLIED_BYTES);
@@ -409,7 +423,7 @@ async function begin(
   await snapshots.load();
   const archive = await Archive.open(options.folder);
   const segment = await createSegment(options, 1, [{ _id: 1, h: head }]);
-  await mark(options, incarnation);
+  await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
   return new Store(options, lock, {
     incarnation,
@@ -432,10 +446,10 @@ async function begin(
 
 /** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */
 async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBootstrap = false): Promise<Store> {
-  const aside = await quarantine(options.folder);
+  const quarantined = await quarantine(options.folder);
   const store = await begin(options, lock, {
     notes: [
-      `${reason}. The data were put aside in ${aside}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
+      `${reason}. The data were put aside in ${quarantined}; this kiosk joins the site again${mayBootstrap ? '' : ` and does not vote until it is readmitted: change readmit ${options.kiosk}`}`,
     ],
     rejoins: !mayBootstrap,
   });
@@ -444,7 +458,7 @@ async function rejoin(options: StoreOptions, lock: Lock, reason: string, mayBoot
   return store;
 }
 
-function handsOutNumbers(record: JournalRecord): boolean {
+function allocatesTickets(record: JournalRecord): boolean {
   return (record.t === 'accept' || record.t === 'learn') && commandsIn(record.value).some(({ op }) => op === 'buy' || op === 'lend');
 }
 
@@ -455,7 +469,7 @@ interface Marker {
 }
 
 /** Writes the marker, which distinguishes a folder that has lost its journal from a new one. The marker's anchor detects copies. */
-async function mark({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
+async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: Incarnation): Promise<void> {
   const file = path.join(folder, MARKER);
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (made) => `${JSON.stringify({ kiosk, uid, incarnation, made, anchor })}\n`);
@@ -472,7 +486,7 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
     if ((error as NodeJS.ErrnoException).code !== undefined) throw error;
     throw new StorageError('damaged', `the file ${file} is damaged`);
   }
-  refuseForeign(options, Number(owner.kiosk), String(owner.uid));
+  checkOwner(options, Number(owner.kiosk), String(owner.uid));
   return { incarnation: String(owner.incarnation), origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
 }
 
@@ -481,13 +495,14 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
  * another disk.
  * @throws StorageError if votes may be missing
  */
-function refuseCopy({ folder }: StoreOptions, owner: Marker | null, marked: MarkReading, last: number): void {
-  if (marked.last > last)
+function checkNotOutdated({ folder }: StoreOptions, owner: Marker | null, markReading: MarkReading, last: number): void {
+  if (markReading.last > last)
     throw new StorageError(
       'damaged',
       `the data folder ${folder} is older than what this kiosk has written there: it was put back from a copy, or its disk has lost data`,
     );
   // The marker is written before the second record.
   const original = owner === null ? last === 1 : owner.origin === 'original';
-  if (!original && !marked.original) throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
+  if (!original && !markReading.original)
+    throw new StorageError('damaged', `the data folder ${folder} is a copy, for example from a backup`);
 }

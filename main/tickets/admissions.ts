@@ -3,18 +3,18 @@ import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 
 /** Identifies a ticket by the row of its sale and its zero-based index in that sale. */
-export interface Key {
+export interface TicketKey {
   readonly sale: number;
-  readonly place: number;
+  readonly ticketIndex: number;
 }
 
 /** Whether the holder of a ticket is inside, or has left and may re-enter. */
-type Standing = 'in' | 'out';
+type Presence = 'in' | 'out';
 
 /** The most recent admission with a ticket. */
 export interface LastAdmission {
   readonly row: number;
-  readonly standing: Standing;
+  readonly presence: Presence;
   /** True if this was a re-entry. */
   readonly again: boolean;
   readonly admission: Admission;
@@ -33,38 +33,38 @@ export class Admissions {
   }
 
   /** Admits somebody who has not been inside, or has left. */
-  add(key: Key, admission: Admission): void {
+  add(key: TicketKey, admission: Admission): void {
     const before = this.find(key);
     if (before !== null) this.rows.set(before.row, STATE_AT, PAST);
-    this.write(key, { standing: 'in', again: before !== null, admission });
+    this.write(key, { presence: 'in', again: before !== null, admission });
   }
 
   /** Moves the last admission of a ticket to another key. Does nothing if the ticket has no admission. */
-  move(from: Key, to: Key): void {
+  move(from: TicketKey, to: TicketKey): void {
     const last = this.find(from);
     if (last === null) return;
     this.rows.set(last.row, STATE_AT, PAST);
     this.write(to, last);
   }
 
-  private write(key: Key, { standing, again, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
-    const state = standing === 'in' ? IN : OUT;
-    const writer = this.writer.begin().u32(key.sale).u8(key.place).u8(state).u8(Number(again));
-    const row = writer.whole(slot).whole(at).u8(kiosk).text(clerk).addTo(this.rows);
+  private write(key: TicketKey, { presence, again, admission: { slot, at, kiosk, clerk } }: Omit<LastAdmission, 'row'>): void {
+    const state = presence === 'in' ? IN : OUT;
+    const writer = this.writer.begin().u32(key.sale).u8(key.ticketIndex).u8(state).u8(Number(again));
+    const row = writer.u53(slot).u53(at).u8(kiosk).text(clerk).addTo(this.rows);
     const { view, at: start } = this.rows.read(row);
     this.index.addBytes(view, start, KEY_BYTES, row);
   }
 
   /** Returns the last admission of a ticket, or null if there was none or it was undone. */
-  find(key: Key): LastAdmission | null {
+  find(key: TicketKey): LastAdmission | null {
     const row = this.index.find(formatKey(key), (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
-      return reader.u32() === key.sale && reader.u8() === key.place && reader.u8() !== PAST;
+      return reader.u32() === key.sale && reader.u8() === key.ticketIndex && reader.u8() !== PAST;
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row)).skip(KEY_BYTES);
-    const [state, again, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.whole(), reader.whole(), reader.u8()];
-    return { row, standing: state === IN ? 'in' : 'out', again: again === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
+    const [state, again, slot, at, kiosk] = [reader.u8(), reader.u8(), reader.u53(), reader.u53(), reader.u8()];
+    return { row, presence: state === IN ? 'in' : 'out', again: again === 1, admission: { slot, at, kiosk, clerk: reader.text() } };
   }
 
   /** Records that the ticket holder has left and may re-enter. */
@@ -91,6 +91,6 @@ const OUT = 1;
 const PAST = 2;
 
 /** Encodes a key as a string with one character per byte, which is the form that `RequestIndex` hashes. */
-function formatKey({ sale, place }: Key): string {
-  return String.fromCharCode(sale >>> 24, (sale >>> 16) & 0xff, (sale >>> 8) & 0xff, sale & 0xff, place);
+function formatKey({ sale, ticketIndex }: TicketKey): string {
+  return String.fromCharCode(sale >>> 24, (sale >>> 16) & 0xff, (sale >>> 8) & 0xff, sale & 0xff, ticketIndex);
 }

@@ -8,11 +8,11 @@ export const FIRST_HASH = hashText('quorum-kiosk');
 
 /** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
 export function chainHash(before: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
-  return hashText(`${before} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(hashed))}`);
+  return hashText(`${before} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
 }
 
 /** Results are hashed without their message, so that versions with other texts have the same hash. */
-function hashed(result: CommandResult): unknown {
+function withoutMessage(result: CommandResult): unknown {
   if (result.ok) return result;
   const { said: _, ...rest } = result;
   return { ...rest, message: '' };
@@ -28,28 +28,28 @@ interface Link {
 
 /** Computes the state hash of each applied slot lazily, so that hashing does not delay the response to a sale. */
 export class HashChain {
-  private waiting: Link[] = [];
+  private pending: Link[] = [];
 
   /** @param newest the hash of the last slot applied before */
   constructor(private newest: string) {}
 
   add(slot: Slot, value: Value, results: readonly CommandResult[]): void {
-    this.waiting.push({ slot, value, results, hash: '' });
+    this.pending.push({ slot, value, results, hash: '' });
   }
 
   /** Returns a function that computes the hash of the slot that is now the last one, even if more are added before it is called. */
-  later(): () => string {
-    const link = this.waiting.at(-1);
+  lazyHash(): () => string {
+    const link = this.pending.at(-1);
     const { newest } = this;
     return () => {
       if (link === undefined) return newest;
-      if (link.hash === '') this.makeTo(link);
+      if (link.hash === '') this.computeThrough(link);
       return link.hash;
     };
   }
 
-  private makeTo(last: Link): void {
-    for (const link of this.waiting.splice(0, this.waiting.indexOf(last) + 1)) {
+  private computeThrough(last: Link): void {
+    for (const link of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
       this.newest = chainHash(this.newest, link.slot, link.value, link.results);
       link.hash = this.newest;
     }

@@ -20,7 +20,7 @@ export const FIRST_VERSION = 1;
 /** Version of the snapshot's format. */
 const SNAPSHOT_VERSION = 1;
 
-export interface Head {
+export interface SnapshotHead {
   readonly slot: Slot;
   /** The log's time, in ms since 1970. */
   readonly time: number;
@@ -45,7 +45,7 @@ export interface Head {
 /** A table whose rows are stored in the parts of a snapshot. */
 export type TableKind = Exclude<SnapshotPartKind, 'head'>;
 
-export function packHead(head: Head): SnapshotPart[] {
+export function packHead(head: SnapshotHead): SnapshotPart[] {
   const bytes = new TextEncoder().encode(JSON.stringify({ format: SNAPSHOT_VERSION, ...head }));
   const parts: SnapshotPart[] = [];
   for (let at = 0; at < bytes.length; at += SNAPSHOT_PART_BYTES)
@@ -54,7 +54,7 @@ export function packHead(head: Head): SnapshotPart[] {
 }
 
 /** @throws InvariantError if the head is invalid */
-export function unpackHead(snapshot: Snapshot): Head {
+export function unpackHead(snapshot: Snapshot): SnapshotHead {
   const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
   const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
   let at = 0;
@@ -71,7 +71,7 @@ export function unpackHead(snapshot: Snapshot): Head {
   return head;
 }
 
-function parse(text: string): Head & { readonly format: number } {
+function parse(text: string): SnapshotHead & { readonly format: number } {
   let value: unknown;
   try {
     value = JSON.parse(text);

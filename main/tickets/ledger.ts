@@ -12,10 +12,10 @@ import { paymentFor, resolveOrder } from './commands/buy';
 import type { State } from './commands/handler';
 import { confirm, print } from './commands/print';
 import { cancelledBuy, type Refused, refused, reused } from './refusals';
-import { asPrinted, numbersIn, reserveOfSale, saleName } from './reserves';
-import { type PaperTable, type Sale, saleResult, saleView } from './sales';
+import { asPrinted, numbersIn, offlineSaleId, reserveOfSale } from './reserves';
+import { type PrintTable, type Sale, saleResult, saleView } from './sales';
 
-type Page = Extract<LedgerRecord, { t: 'page' }>;
+type PrintRecord = Extract<LedgerRecord, { t: 'page' }>;
 
 /**
  * One kiosk's record of its offline sales, which stands in for the log until they are reported. It is not part of the replicated state. The
@@ -29,7 +29,7 @@ export class Ledger {
   /** The offline sales by sale id, with their latest print marks. */
   private readonly sales = new Map<string, ReserveSale>();
   private readonly byRequest = new Map<RequestId, string>();
-  private readonly pages = new Map<RequestId, Page>();
+  private readonly pages = new Map<RequestId, PrintRecord>();
   /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
   private readonly used = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closed = new Set<string>();
@@ -53,7 +53,7 @@ export class Ledger {
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
     if (record.t === 'lost') {
       this.completeFrom = Number.POSITIVE_INFINITY;
-      for (const [name, made] of this.sales) if (this.isLost(reserveOfSale(name))) this.sales.set(name, asPrinted(made));
+      for (const [name, offlineSale] of this.sales) if (this.isLost(reserveOfSale(name))) this.sales.set(name, asPrinted(offlineSale));
     }
     if (record.t === 'sale') this.addSale(record.sale);
     if (record.t === 'page') {
@@ -79,8 +79,8 @@ export class Ledger {
 
   unreportedSale(name: string): ReserveSale | null {
     if (!this.notInLog.has(name)) return null;
-    const made = this.sales.get(name)!;
-    if (this.state().sales.reported(made) === null) return made;
+    const offlineSale = this.sales.get(name)!;
+    if (this.state().sales.reported(offlineSale) === null) return offlineSale;
     this.notInLog.delete(name);
     return null;
   }
@@ -130,61 +130,74 @@ export class Ledger {
     const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
-    const sale = saleName(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
+    const sale = offlineSaleId(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
     return { sale, requestId, kiosk, clerk, at, shift, secret, payment, remaining: left.get(items[0]!.event)!.length, items, marks };
   }
 
   /** Applies the log's rules for a print claim or a confirmation to an unreported sale. Returns the record to append, or a refusal. */
-  planPage(command: PrintCommand | ConfirmCommand, made: ReserveSale): Page | Refused {
-    const marks = { claims: [...made.marks.claims], confirmed: [...made.marks.confirmed], receipts: made.marks.receipts };
-    const table = { sales: paperTable(() => this.asSale({ ...made, marks }), marks) };
+  planPage(command: PrintCommand | ConfirmCommand, offlineSale: ReserveSale): PrintRecord | Refused {
+    const marks = {
+      claims: [...offlineSale.marks.claims],
+      confirmed: [...offlineSale.marks.confirmed],
+      receipts: offlineSale.marks.receipts,
+    };
+    const table = { sales: singleSaleTable(() => this.asSale({ ...offlineSale, marks }), marks) };
     const result = command.op === 'print' ? print.apply(table, command, 0) : confirm.apply(table, command, 0);
     if (!result.ok) return result;
     const copies = result.op === 'print' ? { copies: [...result.copies] } : {};
-    return { t: 'page', requestId: command.requestId, sale: made.sale, ...copies, marks };
+    return { t: 'page', requestId: command.requestId, sale: offlineSale.sale, ...copies, marks };
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
   answer(command: Command): CommandResult | null {
     const page = this.pages.get(command.requestId);
-    if (page !== undefined) return pageResult(page, command);
-    const made = this.ofRequest(command.requestId);
-    if (made === undefined) return null;
-    const result = unreportedResult(made);
+    if (page !== undefined) return printResult(page, command);
+    const offlineSale = this.ofRequest(command.requestId);
+    if (offlineSale === undefined) return null;
+    const result = unreportedResult(offlineSale);
     if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return reused(command);
-    const sale = this.state().sales.reported(made);
+    const sale = this.state().sales.reported(offlineSale);
     if (sale === null) return result;
     return sale.status === 'cancelled' ? cancelledBuy(command) : saleResult(sale);
   }
 
   /** An unreported sale for screens and printers, or null. */
   view(name: string): SaleView | null {
-    const made = this.unreportedSale(name);
-    const sale = made === null ? null : this.asSale(made);
+    const offlineSale = this.unreportedSale(name);
+    const sale = offlineSale === null ? null : this.asSale(offlineSale);
     return sale === null ? null : { ...saleView(sale, [], () => false), unreported: true };
   }
 
-  private addSale(made: ReserveSale): void {
-    this.sales.set(made.sale, made);
-    this.byRequest.set(made.requestId, made.sale);
-    this.notInLog.add(made.sale);
-    const reserve = reserveOfSale(made.sale);
+  private addSale(offlineSale: ReserveSale): void {
+    this.sales.set(offlineSale.sale, offlineSale);
+    this.byRequest.set(offlineSale.requestId, offlineSale.sale);
+    this.notInLog.add(offlineSale.sale);
+    const reserve = reserveOfSale(offlineSale.sale);
     const used = this.used.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
     used.sales += 1;
-    for (const { event, tickets } of made.items) used.soldUpTo.set(event, tickets.at(-1)!);
+    for (const { event, tickets } of offlineSale.items) used.soldUpTo.set(event, tickets.at(-1)!);
     this.used.set(reserve, used);
   }
 
   /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
-  private asSale(made: ReserveSale): Sale | null {
-    const items = made.items.flatMap(({ event, category, price, tickets }) => {
+  private asSale(offlineSale: ReserveSale): Sale | null {
+    const items = offlineSale.items.flatMap(({ event, category, price, tickets }) => {
       const pool = this.state().programme.get(event);
       const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
       return pool === undefined || categoryIndex === -1 ? [] : [{ pool, categoryIndex, price, tickets }];
     });
-    if (items.length < made.items.length) return null;
-    const returned = made.marks.claims.map(() => false);
-    return { ...made, ...made.marks, ...NO_ROW, name: made.sale, slot: parseSaleSlot(made.sale), status: 'live', items, returned };
+    if (items.length < offlineSale.items.length) return null;
+    const returned = offlineSale.marks.claims.map(() => false);
+    return {
+      ...offlineSale,
+      ...offlineSale.marks,
+      ...NO_ROW,
+      name: offlineSale.sale,
+      slot: parseSaleSlot(offlineSale.sale),
+      status: 'live',
+      items,
+      returned,
+    };
   }
 }
 
@@ -205,22 +218,22 @@ function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSal
   return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
-function pageResult({ sale, copies }: Page, command: Command): CommandResult {
+function printResult({ sale, copies }: PrintRecord, command: Command): CommandResult {
   const done = { ok: true, sale, slot: parseSaleSlot(sale) } as const;
   const result: CommandResult = copies === undefined ? { ...done, op: 'confirm' } : { ...done, op: 'print', copies };
   return command.op === result.op && command.sale === sale ? result : reused(command);
 }
 
 /** Returns a table that holds a single sale and writes all changes to `marks`. */
-function paperTable(find: () => Sale | null, marks: Marks): PaperTable {
+function singleSaleTable(find: () => Sale | null, marks: Marks): PrintTable {
   return {
     find,
-    claim: (_, place) => marks.claims[place]!++,
-    unclaim: (_, place) => marks.claims[place]!--,
+    claim: (_, ticketIndex) => marks.claims[ticketIndex]!++,
+    unclaim: (_, ticketIndex) => marks.claims[ticketIndex]!--,
     claimReceipt: () => marks.receipts++,
     unclaimReceipt: () => marks.receipts--,
-    confirm(_, place) {
-      marks.confirmed[place] = true;
+    confirm(_, ticketIndex) {
+      marks.confirmed[ticketIndex] = true;
     },
   };
 }

@@ -126,7 +126,7 @@ export class Pool {
   }
 
   /** Sets how many tickets each kiosk keeps. This ends a recall. */
-  keep(keep: number): void {
+  setKeep(keep: number): void {
     this.current = { ...this.current, keep };
     this.recalled = null;
   }
@@ -234,7 +234,7 @@ export class Pool {
   }
 
   /** The smallest capacity that still covers all sold, lent and held tickets. */
-  get smallest(): number {
+  get minCapacity(): number {
     return Math.max(this.highestSold, this.spec.capacity - this.available);
   }
 
@@ -248,7 +248,7 @@ export class Pool {
   }
 
   /** Replaces the categories that are on sale. */
-  price(wanted: readonly CategorySpec[]): void {
+  setCategories(wanted: readonly CategorySpec[]): void {
     const now = new Map(wanted.map((category) => [category.id, category]));
     const kept = this.spec.categories.map((category): Category => {
       const renewed = now.get(category.id);

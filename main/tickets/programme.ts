@@ -12,7 +12,7 @@ export class Programme {
   constructor(pools: readonly Pool[] = []) {
     this.pools = [...pools];
     this.byId = new Map(pools.map((pool) => [pool.spec.id, pool]));
-    this.retimed();
+    this.updateDeadline();
   }
 
   get(id: string): Pool | undefined {
@@ -40,7 +40,7 @@ export class Programme {
   add(pool: Pool): void {
     this.pools.push(pool);
     this.byId.set(pool.spec.id, pool);
-    this.retimed();
+    this.updateDeadline();
   }
 
   /**
@@ -69,7 +69,7 @@ export class Programme {
   }
 
   /** Recomputes `deadline`. Call it after a change to an event's times or holds, and after opening or closing an event. */
-  retimed(): void {
+  updateDeadline(): void {
     this.next = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
@@ -77,6 +77,6 @@ export class Programme {
   advance(now: number): void {
     if (now < this.next) return;
     for (const pool of this.pools) pool.advance(now);
-    this.retimed();
+    this.updateDeadline();
   }
 }

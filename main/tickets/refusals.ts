@@ -11,20 +11,20 @@ export type Refused = Extract<CommandResult, { ok: false }>;
 const NAMES_MAX = 12;
 
 /** The names to list, and how many were left out. */
-function listed(names: readonly string[]): [names: readonly string[], more: number] {
+function truncateNames(names: readonly string[]): [names: readonly string[], more: number] {
   return [names.slice(0, NAMES_MAX), Math.max(0, names.length - NAMES_MAX)];
 }
 
 export function unknownEvent(event: string, known: readonly string[]): MessageFields {
-  return known.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...listed(known));
+  return known.length === 0 ? messageFields('no_events') : messageFields('unknown_event', event, ...truncateNames(known));
 }
 
 export function unknownCategory({ spec, categories }: Pool, category: string): MessageFields {
-  return messageFields('unknown_category', spec.id, category, ...listed(categories.map(({ id }) => id)));
+  return messageFields('unknown_category', spec.id, category, ...truncateNames(categories.map(({ id }) => id)));
 }
 
-export function refused(op: Command['op'], reason: AppliedReason, words: MessageFields): Refused {
-  return { ok: false, op, reason, ...words };
+export function refused(op: Command['op'], reason: AppliedReason, message: MessageFields): Refused {
+  return { ok: false, op, reason, ...message };
 }
 
 /** Returns a refusal if an event is not on sale, and null otherwise. */

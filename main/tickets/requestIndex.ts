@@ -33,7 +33,7 @@ export class RequestIndex {
   addBytes(view: DataView, at: number, length: number, row: number): void {
     let hash = FNV_START;
     for (let index = at; index < at + length; index += 1) hash = Math.imul(hash ^ view.getUint8(index), FNV_PRIME);
-    hash = mixed(hash);
+    hash = mixBits(hash);
     this.findTable(hash).add(hash, row);
   }
 
@@ -85,10 +85,10 @@ class Table {
 function hashRequestId(id: RequestId): number {
   let hash = FNV_START;
   for (let index = 0; index < id.length; index += 1) hash = Math.imul(hash ^ id.charCodeAt(index), FNV_PRIME);
-  return mixed(hash);
+  return mixBits(hash);
 }
 
 /** Mixes the high bits into the low ones. The low bits select the bucket, and the high bits select the table. */
-function mixed(hash: number): number {
+function mixBits(hash: number): number {
   return (hash ^ (hash >>> 15)) >>> 0;
 }

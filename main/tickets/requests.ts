@@ -19,11 +19,11 @@ export const EXPIRY_SLOTS = 50_000;
  * state and changes only when a slot is applied. Sales, cancelled requests and membership changes are kept permanently, and all other
  * results for RESULTS_KEPT_SLOTS.
  */
-export class Requests {
+export class RequestTable {
   constructor(
     private readonly sales: Sales,
-    readonly lasting: SettledTable,
-    readonly refusals: SettledTable,
+    readonly permanent: ResultTable,
+    readonly recent: ResultTable,
     private readonly fingerprint: (command: Command) => string,
   ) {}
 
@@ -40,47 +40,47 @@ export class Requests {
       if (sale.status === 'cancelled') return cancelledBuy(command);
       return saleResult(sale);
     }
-    const settled = this.settled(requestId, slot);
-    if (settled === null) return null;
-    return settled.asked === this.fingerprint(command) ? settled.result : reused(command);
+    const stored = this.findResult(requestId, slot);
+    if (stored === null) return null;
+    return stored.fingerprint === this.fingerprint(command) ? stored.result : reused(command);
   }
 
   /** The items of the buy with this id, if the log has it. */
   findItems(id: RequestId, slot: Slot): readonly BuyItem[] | null {
     const sale = this.sales.ofRequest(id);
     if (sale !== null) return sale.status === 'never' ? null : soldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
-    const settled = this.settled(id, slot);
-    if (settled?.result.op !== 'buy') return null;
-    const [, items] = JSON.parse(settled.asked) as ['buy', BuyItem[]];
+    const stored = this.findResult(id, slot);
+    if (stored?.result.op !== 'buy') return null;
+    const [, items] = JSON.parse(stored.fingerprint) as ['buy', BuyItem[]];
     return items;
   }
 
   /** Returns the stored result of a request that did not make a sale, or null. */
-  settled(id: RequestId, slot: Slot) {
-    return this.lasting.find(id, slot) ?? this.refusals.find(id, slot);
+  findResult(id: RequestId, slot: Slot) {
+    return this.permanent.find(id, slot) ?? this.recent.find(id, slot);
   }
 
   /** Stores the result of a command. @throws InvariantError if the request already has one */
   add(slot: Slot, command: Command, result: CommandResult): void {
     const { requestId } = command;
     invariant(
-      this.sales.ofRequest(requestId) === null && this.settled(requestId, slot) === null,
+      this.sales.ofRequest(requestId) === null && this.findResult(requestId, slot) === null,
       `request ${requestId} takes effect a second time`,
     );
-    const table = command.op === 'change' && result.ok ? this.lasting : this.refusals;
+    const table = command.op === 'change' && result.ok ? this.permanent : this.recent;
     table.add(slot, requestId, this.fingerprint(command), result);
   }
 }
 
 /** The fingerprint and the result of a request that did not make a sale. */
-export interface Settled {
+export interface StoredResult {
   readonly slot: Slot;
-  readonly asked: string;
+  readonly fingerprint: string;
   readonly result: CommandResult;
 }
 
 /** Stores the results of requests, oldest first, each for a fixed number of slots. */
-export class SettledTable {
+export class ResultTable {
   private index = new RequestIndex();
   private readonly writer = new RowWriter();
 
@@ -93,26 +93,26 @@ export class SettledTable {
   }
 
   /** Returns the result of a request, or null if it is unknown or has expired by slot `now`. */
-  find(id: RequestId, now: Slot): Settled | null {
+  find(id: RequestId, now: Slot): StoredResult | null {
     const row = this.index.find(id, (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
-      return reader.whole() + this.keptSlots >= now && reader.isAscii(id);
+      return reader.u53() + this.keptSlots >= now && reader.isAscii(id);
     });
     if (row === null) return null;
     const reader = new RowReader(this.rows.read(row));
-    const slot = reader.whole();
+    const slot = reader.u53();
     reader.skip(reader.u8());
-    return { slot, asked: reader.text(), result: JSON.parse(reader.text()) as CommandResult };
+    return { slot, fingerprint: reader.text(), result: JSON.parse(reader.text()) as CommandResult };
   }
 
   add(slot: Slot, id: RequestId, asked: string, result: CommandResult): void {
-    const row = this.writer.begin().whole(slot).ascii(id).text(asked).text(JSON.stringify(result)).addTo(this.rows);
+    const row = this.writer.begin().u53(slot).ascii(id).text(asked).text(JSON.stringify(result)).addTo(this.rows);
     this.index.add(id, row);
   }
 
   /** Frees the memory of expired results. It is called once per slot. */
   expire(slot: Slot): void {
-    if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).whole() + this.keptSlots < slot)) this.fillIndex();
+    if (this.rows.dropWhile((last) => new RowReader(this.rows.read(last)).u53() + this.keptSlots < slot)) this.fillIndex();
   }
 
   /** Number of the oldest row that is kept. */

@@ -8,20 +8,20 @@ import type { Programme } from './programme';
 /** A kiosk whose removal has begun gets no reserve for this long. */
 const LEAVING_MS = 60_000;
 /** The size of each reserve's range of sale ids. It exceeds the size of a batch, so these ids can't collide with those of online sales. */
-const NAMES = MAX_RESERVE + 1;
+const IDS_PER_RESERVE = MAX_RESERVE + 1;
 
 type Item = Reserve['items'][number];
 
 /** Returns the id of a reserve's nth sale, counting from 1. For example, the first sale of reserve 12.3 is 12.3001. */
-export function saleName(reserve: string, nth: number): string {
+export function offlineSaleId(reserve: string, nth: number): string {
   const [slot, index] = reserve.split('.');
-  return `${slot}.${Number(index) * NAMES + nth}`;
+  return `${slot}.${Number(index) * IDS_PER_RESERVE + nth}`;
 }
 
 /** Returns the id of the reserve that made an offline sale. For an online sale, the result matches no reserve. */
 export function reserveOfSale(sale: string): string {
   const [slot, index] = sale.split('.');
-  return `${slot}.${Math.floor(Number(index) / NAMES)}`;
+  return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
 }
 
 /** Marks all tickets of a sale as printed, so that every later print is a copy. This is for ledgers that may lack print claims. */
@@ -195,7 +195,7 @@ export class Reserves {
   }
 
   /** Marks the numbers that the lost part of the log may have taken back and sold before a recovery. They are never freed. */
-  doubt(event: string, mayBeSold: (number: number) => boolean): void {
+  markUncertain(event: string, mayBeSold: (number: number) => boolean): void {
     for (const item of this.all.flatMap(({ items }) => items))
       if (item.event === event) item.unsure = item.tickets.filter((number) => mayBeSold(number) || item.unsure.includes(number));
   }

@@ -6,7 +6,7 @@ export interface Reversal {
   /** Row of the sale. */
   readonly sale: number;
   /** The tickets, by their indexes in the sale. */
-  readonly places: readonly number[];
+  readonly ticketIndexes: readonly number[];
   /** `void` for a refund, and `cancelled` for a sale that was cancelled before the customer got a ticket. */
   readonly status: 'cancelled' | 'void';
   /** True if the sale's shift was already closed. Its Z report then still counts the sale, and lists the cancellation separately. */
@@ -49,25 +49,25 @@ export class Reversals {
     return this.rows.count;
   }
 
-  add({ sale, places, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Reversal): void {
+  add({ sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Reversal): void {
     const { writer } = this;
     writer
       .begin()
       .u32(sale)
       .u8(status === 'void' ? VOID : afterClose ? CANCELLED_AFTER_CLOSE : CANCELLED)
-      .whole(slot)
-      .whole(at)
+      .u53(slot)
+      .u53(at)
       .u8(kiosk)
       .text(clerk)
       .text(approver ?? '')
       .text(reason ?? '')
-      .u8(places.length);
-    for (const place of places) writer.u8(place);
+      .u8(ticketIndexes.length);
+    for (const ticketIndex of ticketIndexes) writer.u8(ticketIndex);
     this.index(sale, writer.addTo(this.rows));
   }
 
   /** Returns the reversals of the sale with this row number, oldest first. */
-  ofSale(sale: number): readonly Reversal[] {
+  findBySale(sale: number): readonly Reversal[] {
     return (this.bySale.get(sale) ?? []).map((row) => this.read(row));
   }
 
@@ -78,10 +78,10 @@ export class Reversals {
     const end = reader.u8();
     const status = end === VOID ? 'void' : 'cancelled';
     const afterClose = end === CANCELLED_AFTER_CLOSE;
-    const [slot, at, kiosk] = [reader.whole(), reader.whole(), reader.u8()];
+    const [slot, at, kiosk] = [reader.u53(), reader.u53(), reader.u8()];
     const [clerk, approver, reason] = [reader.text(), reader.text() || null, reader.text() || null];
-    const places = Array.from({ length: reader.u8() }, () => reader.u8());
-    return { sale, places, status, afterClose, slot, at, kiosk, clerk, approver, reason };
+    const ticketIndexes = Array.from({ length: reader.u8() }, () => reader.u8());
+    return { sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason };
   }
 
   freeze(): readonly Uint8Array[] {

@@ -53,7 +53,7 @@ export class Rows {
     chunk.view.setUint16(chunk.used, length);
     const start = chunk.used + LENGTH_BYTES;
     chunk.bytes.set(bytes.subarray(0, length), start);
-    noteStart(chunk, start);
+    addRowStart(chunk, start);
     chunk.used = start + length;
     this.next += 1;
     return this.next - 1;
@@ -125,7 +125,7 @@ export class Rows {
         invariant(start <= bytes.length, 'a table of the snapshot ends within a row');
         at = start + chunk.view.getUint16(at);
         invariant(at <= bytes.length, 'a table of the snapshot ends within a row');
-        noteStart(chunk, start);
+        addRowStart(chunk, start);
       }
       invariant(chunk.rows > 0, 'a table of the snapshot has an empty part');
       if (!last) chunk.starts = chunk.starts.slice(0, chunk.rows);
@@ -160,7 +160,7 @@ export class Rows {
 const NO_STARTS = new Uint32Array(0);
 const STARTS_MIN = 256;
 
-function noteStart(chunk: Chunk, start: number): void {
+function addRowStart(chunk: Chunk, start: number): void {
   if (chunk.rows === chunk.starts.length) {
     const more = new Uint32Array(Math.max(STARTS_MIN, 2 * chunk.rows));
     more.set(chunk.starts);
@@ -210,7 +210,7 @@ export class RowWriter {
   }
 
   /** Writes an integer of up to 53 bits, such as a slot or a time in ms, in 8 bytes. */
-  whole(value: Slot): this {
+  u53(value: Slot): this {
     this.view.setFloat64(this.at, value);
     this.at += 8;
     return this;
@@ -275,7 +275,7 @@ export class RowReader {
     return this.row.view.getUint32(this.at - 4);
   }
 
-  whole(): number {
+  u53(): number {
     this.at += 8;
     return this.row.view.getFloat64(this.at - 8);
   }

@@ -34,7 +34,7 @@ const CONFIRMED = 128;
 const NAMED = 0x8000;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
-export type PaperTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
+export type PrintTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
 
 /** One line of a sale: tickets of one category. */
 export interface SaleItem {
@@ -115,22 +115,22 @@ export class Sales {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
     this.indexNamed(sale);
-    for (const place of sale.claims.keys())
-      this.mark(sale, place, confirmed[place] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[place] ?? 0));
+    for (const ticketIndex of sale.claims.keys())
+      this.mark(sale, ticketIndex, confirmed[ticketIndex] ? CONFIRMED : 0, Math.min(CLAIMS_MAX, claims[ticketIndex] ?? 0));
     this.rows.set(sale.row, ROW.status, packStatus('live', Math.min(RECEIPTS_MAX, receipts)));
     return this.read(sale.row);
   }
 
   /** Returns the recorded form of an offline sale, or null if it is not reported yet. */
-  reported(made: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
-    return this.find(this.nameFor(made));
+  reported(offlineSale: Pick<ReserveSale, 'sale' | 'secret'>): Sale | null {
+    return this.find(this.recordedId(offlineSale));
   }
 
   /**
    * Returns the id under which an offline sale is recorded. Normally this is the id on its tickets. If a kiosk with a restored disk used
    * that id twice, the second sale gets its secret appended.
    */
-  nameFor({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
+  recordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const holder = this.find(sale);
     return holder === null || holder.secret === secret ? sale : `${sale}${String(secret).padStart(10, '0')}`;
   }
@@ -166,7 +166,7 @@ export class Sales {
     while (low <= high) {
       const middle = (low + high) >> 1;
       const reader = new RowReader(this.rows.read(middle));
-      const compared = reader.whole() - slot || (reader.u16() & ~NAMED) - index;
+      const compared = reader.u53() - slot || (reader.u16() & ~NAMED) - index;
       if (compared === 0) {
         const sale = this.read(middle);
         return sale.status === 'never' || sale.name !== undefined ? null : sale;
@@ -183,9 +183,9 @@ export class Sales {
   }
 
   /** Marks tickets as returned, by their indexes in the sale. When the last one is returned, the sale gets the given status. */
-  giveBack(sale: Sale, places: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
-    for (const place of places) this.mark(sale, place, RETURNED);
-    if (placesLeft(sale).length === places.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
+  giveBack(sale: Sale, ticketIndexes: readonly number[], status: Exclude<SaleStatus, 'live'>): void {
+    for (const ticketIndex of ticketIndexes) this.mark(sale, ticketIndex, RETURNED);
+    if (validTicketIndexes(sale).length === ticketIndexes.length) this.rows.set(sale.row, ROW.status, packStatus(status, sale.receipts));
   }
 
   /** Corrects how a sale was paid. */
@@ -207,20 +207,20 @@ export class Sales {
   }
 
   /** Claims a ticket by its index in the sale, from 0. @returns the number of earlier claims */
-  claim(sale: Sale, place: number): number {
-    const before = sale.claims[place]!;
-    this.mark(sale, place, 0, Math.min(CLAIMS_MAX, before + 1));
+  claim(sale: Sale, ticketIndex: number): number {
+    const before = sale.claims[ticketIndex]!;
+    this.mark(sale, ticketIndex, 0, Math.min(CLAIMS_MAX, before + 1));
     return before;
   }
 
   /** Releases the last claim of a ticket, because no paper came out. */
-  unclaim(sale: Sale, place: number): void {
-    this.mark(sale, place, 0, sale.claims[place]! - 1);
+  unclaim(sale: Sale, ticketIndex: number): void {
+    this.mark(sale, ticketIndex, 0, sale.claims[ticketIndex]! - 1);
   }
 
   /** Notes that the ticket with this index in the sale was printed. */
-  confirm(sale: Sale, place: number): void {
-    this.mark(sale, place, CONFIRMED);
+  confirm(sale: Sale, ticketIndex: number): void {
+    this.mark(sale, ticketIndex, CONFIRMED);
   }
 
   /** Number of rows: sales, and requests cancelled before they were sold. */
@@ -272,16 +272,16 @@ export class Sales {
     return this.rows.freeze();
   }
 
-  private mark(sale: Sale, place: number, bit: number, claims = sale.claims[place]!): void {
-    const bits = (sale.confirmed[place] ? CONFIRMED : 0) | (sale.returned[place] ? RETURNED : 0) | bit;
-    this.rows.set(sale.row, sale.claimsAt + place, bits | claims);
+  private mark(sale: Sale, ticketIndex: number, bit: number, claims = sale.claims[ticketIndex]!): void {
+    const bits = (sale.confirmed[ticketIndex] ? CONFIRMED : 0) | (sale.returned[ticketIndex] ? RETURNED : 0) | bit;
+    this.rows.set(sale.row, sale.claimsAt + ticketIndex, bits | claims);
   }
 
   private write(sale: NewSale, status: Status): void {
     const numbers = countTickets(sale);
     const { writer } = this;
     const index = sale.name === undefined ? sale.index : sale.index | NAMED;
-    writer.begin().whole(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).whole(sale.at).u32(sale.remaining);
+    writer.begin().u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
       .u32(sale.payment.given)
@@ -299,14 +299,14 @@ export class Sales {
 
   private read(row: number): Sale {
     const reader = new RowReader(this.rows.read(row));
-    const slot = reader.whole();
+    const slot = reader.u53();
     const flagged = reader.u16();
     const index = flagged & ~NAMED;
     const kiosk = reader.u8();
     const state = reader.u8();
     const status = statusIn(state);
     const receipts = receiptsIn(state);
-    const at = reader.whole();
+    const at = reader.u53();
     const remaining = reader.u32();
     const kind = PAYMENT_KINDS[reader.u8()];
     invariant(kind !== undefined, `sale ${slot}.${index} was paid in no known way`);
@@ -369,8 +369,8 @@ export function saleId({ name, slot, index }: NewSale): string {
 type Items = Pick<NewSale, 'items'>;
 
 /** Returns the indexes of the sale's tickets that have not been refunded. */
-export function placesLeft({ returned }: Sale): number[] {
-  return returned.flatMap((gone, place) => (gone ? [] : [place]));
+export function validTicketIndexes({ returned }: Sale): number[] {
+  return returned.flatMap((gone, ticketIndex) => (gone ? [] : [ticketIndex]));
 }
 
 /** Whether a valid ticket of the sale is not known to be printed. Tickets for a cancelled event don't count. */
@@ -380,8 +380,8 @@ export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
 }
 
 /** Returns the items of a sale reduced to the tickets with these indexes. */
-export function selectTickets({ items }: Items, places: readonly number[]): Items {
-  const wanted = new Set(places);
+export function selectTickets({ items }: Items, ticketIndexes: readonly number[]): Items {
+  const wanted = new Set(ticketIndexes);
   let first = 0;
   const parts = items.map((item) => {
     const start = first;
@@ -442,15 +442,15 @@ export function sameItems({ items }: Sale, asked: readonly BuyItem[]): boolean {
  * @param isUsed reports whether somebody was admitted with the ticket at this index in the sale
  * @throws InvariantError if the row is a cancelled request and not a sale
  */
-export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (place: number) => boolean): SaleView {
+export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ticketIndex: number) => boolean): SaleView {
   const { requestId, slot, kiosk, clerk, at, status, payment, shift, claims, receipts } = sale;
   invariant(status !== 'never', `request ${requestId} was never sold`);
-  let place = 0;
+  let ticketIndex = 0;
   const items = sale.items.map((item) => {
     const { pool, price, tickets } = item;
     const category = itemCategory(item);
-    const first = place;
-    place += tickets.length;
+    const first = ticketIndex;
+    ticketIndex += tickets.length;
     return {
       event: pool.spec.id,
       eventName: pool.spec.name,
@@ -460,8 +460,8 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (pl
       categoryName: category.name,
       price,
       tickets,
-      printed: claims.slice(first, place),
-      confirmed: sale.confirmed.slice(first, place),
+      printed: claims.slice(first, ticketIndex),
+      confirmed: sale.confirmed.slice(first, ticketIndex),
       states: tickets.map((_, index): TicketState => (sale.returned[first + index] ? 'void' : isUsed(first + index) ? 'used' : 'good')),
     };
   });
@@ -477,8 +477,8 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (pl
     payment,
     shift,
     receipts,
-    undone: reversals.map(({ places, at, slot, kiosk, clerk, approver, reason }) => {
-      const part = selectTickets(sale, places);
+    undone: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
+      const part = selectTickets(sale, ticketIndexes);
       return { at, slot, kiosk, clerk, approver, reason, total: totalPrice(part), items: soldItems(part) };
     }),
     items,
@@ -487,11 +487,11 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (pl
 
 /** Place of a ticket in its sale, from 0; -1 if it is not one of its tickets. */
 export function findTicketIndex({ items }: Sale, event: string, number: number): number {
-  let place = 0;
+  let ticketIndex = 0;
   for (const { pool, tickets } of items) {
     const at = pool.spec.id === event ? tickets.indexOf(number) : -1;
-    if (at !== -1) return place + at;
-    place += tickets.length;
+    if (at !== -1) return ticketIndex + at;
+    ticketIndex += tickets.length;
   }
   return -1;
 }

@@ -15,14 +15,14 @@ const NO_SUMS: SumsByKind = { cash: NONE, card: NONE, free: NONE };
 const NO_TOTALS: ShiftTotals = { sold: NO_SUMS, back: NO_SUMS, cashIn: 0, cashOut: 0, rounding: 0 };
 
 /** A sale, or a refund of some of its tickets. */
-export interface Trade {
+export interface Transaction {
   readonly kind: PaymentKind;
   readonly tickets: number;
   readonly takings: Takings;
 }
 
 /** A closed shift as it is stored. Later cancellations are not part of it. */
-type KeptShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
+type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
 
 /**
  * The shifts with their cash drawers. A clerk has at most one open shift per kiosk. Its sums are counted as sales are applied. A closed
@@ -33,7 +33,7 @@ export class Shifts {
   private readonly open: Map<number, OpenShift>;
   private readonly writer = new RowWriter();
   /** Row of each closed shift. */
-  private readonly rowOf = new Map<number, number>();
+  private readonly closedRows = new Map<number, number>();
   /** For each closed shift, the sales in its report that were cancelled since. */
   private readonly cancelledSince = new Map<number, SumsByKind>();
 
@@ -45,7 +45,7 @@ export class Shifts {
     readonly reportedSince = new Map<number, SumsByKind>(),
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
-    for (let row = 0; row < closed.count; row += 1) this.rowOf.set(this.closedAt(row).shift, row);
+    for (let row = 0; row < closed.count; row += 1) this.closedRows.set(this.readClosed(row).shift, row);
   }
 
   /** Number of the newest shift. */
@@ -74,8 +74,8 @@ export class Shifts {
   view(shift: number): ShiftView | null {
     const open = this.open.get(shift);
     if (open !== undefined) return toShiftView(open);
-    const row = this.rowOf.get(shift);
-    return row === undefined ? null : this.closedAt(row);
+    const row = this.closedRows.get(shift);
+    return row === undefined ? null : this.readClosed(row);
   }
 
   /** Returns up to `limit` shifts with numbers below `before` (or any number, if it is null), newest first. */
@@ -87,33 +87,33 @@ export class Shifts {
   }
 
   /** Whether the drawer of an open shift has this much cash. */
-  holds(shift: number, cents: number): boolean {
+  hasCash(shift: number, cents: number): boolean {
     const open = this.open.get(shift);
     return open === undefined || toShiftView(open).expected >= cents;
   }
 
   /** Counts a sale or a refund. */
-  count(shift: number, side: 'sold' | 'back', what: Trade): void {
+  count(shift: number, side: 'sold' | 'back', what: Transaction): void {
     this.add(shift, side, what, 1);
   }
 
   /** Counts a sale from a reserve. A closed shift keeps its report. */
-  countReported(shift: number, sale: Trade): void {
+  countReported(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, 1);
-    else listBeside(this.reportedSince, shift, sale);
+    else addAdjustment(this.reportedSince, shift, sale);
   }
 
   /** Removes a cancelled sale from an open shift. For a closed shift, whose report never changes, it is listed as an adjustment. */
-  uncount(shift: number, sale: Trade): void {
+  subtract(shift: number, sale: Transaction): void {
     if (this.open.has(shift)) this.add(shift, 'sold', sale, -1);
-    else listBeside(this.cancelledSince, shift, sale);
+    else addAdjustment(this.cancelledSince, shift, sale);
   }
 
-  private add(shift: number, side: 'sold' | 'back', what: Trade, sign: 1 | -1): void {
+  private add(shift: number, side: 'sold' | 'back', what: Transaction, sign: 1 | -1): void {
     const open = this.open.get(shift);
     if (open === undefined) return;
     const rounding = open.totals.rounding + (side === 'sold' ? sign : -sign) * what.takings.rounding;
-    this.open.set(shift, { ...open, totals: { ...open.totals, [side]: plus(open.totals[side], what, sign), rounding } });
+    this.open.set(shift, { ...open, totals: { ...open.totals, [side]: addToSums(open.totals[side], what, sign), rounding } });
   }
 
   apply(slot: Slot, { action, kiosk, clerk, at }: ShiftCommand): CommandResult {
@@ -121,7 +121,7 @@ export class Shifts {
     const shift = this.open.get(action.shift);
     if (shift === undefined) return notOpen('shift', action.shift, this.view(action.shift));
     if (action.kind === 'close') return this.close(slot, shift, { clerk, at, counted: action.counted });
-    if (action.kind === 'out' && !this.holds(action.shift, action.cents))
+    if (action.kind === 'out' && !this.hasCash(action.shift, action.cents))
       return refused('shift', 'not_allowed', messageFields('drawer_short'));
     const side = action.kind === 'in' ? 'cashIn' : 'cashOut';
     const moved = { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } };
@@ -147,14 +147,14 @@ export class Shifts {
     const { expected, ...view } = toShiftView(shift);
     const closed: Counted = { z: this.closed.count + 1, expected, counted: by.counted, difference: by.counted - expected };
     const { z, counted, difference } = closed;
-    const kept: KeptShift = { ...view, expected, closed: { z, at: by.at, slot, clerk: by.clerk, counted, difference } };
-    this.rowOf.set(shift.shift, this.writer.begin().text(JSON.stringify(kept)).addTo(this.closed));
+    const kept: StoredShift = { ...view, expected, closed: { z, at: by.at, slot, clerk: by.clerk, counted, difference } };
+    this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(kept)).addTo(this.closed));
     this.open.delete(shift.shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed, slot };
   }
 
-  private closedAt(row: number): ShiftView {
-    const kept = JSON.parse(new RowReader(this.closed.read(row)).text()) as KeptShift;
+  private readClosed(row: number): ShiftView {
+    const kept = JSON.parse(new RowReader(this.closed.read(row)).text()) as StoredShift;
     const cancelledSince = this.cancelledSince.get(kept.shift) ?? null;
     const reportedSince = this.reportedSince.get(kept.shift);
     return { ...kept, closed: { ...kept.closed, cancelledSince, ...(reportedSince === undefined ? {} : { reportedSince }) } };
@@ -162,11 +162,11 @@ export class Shifts {
 }
 
 /** Adds a sale to the adjustments of a Z report. Their cash amounts include rounding. */
-function listBeside(sums: Map<number, SumsByKind>, shift: number, sale: Trade): void {
-  sums.set(shift, plus(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
+function addAdjustment(sums: Map<number, SumsByKind>, shift: number, sale: Transaction): void {
+  sums.set(shift, addToSums(sums.get(shift) ?? NO_SUMS, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
-function plus(sums: SumsByKind, { kind, tickets, takings }: Trade, sign: 1 | -1): SumsByKind {
+function addToSums(sums: SumsByKind, { kind, tickets, takings }: Transaction, sign: 1 | -1): SumsByKind {
   const cents = { cash: takings.cash - takings.rounding, card: takings.card, free: 0 };
   const row = kind === 'split' ? 'cash' : kind;
   const one = (other: keyof SumsByKind): Sums => ({
@@ -179,8 +179,8 @@ function plus(sums: SumsByKind, { kind, tickets, takings }: Trade, sign: 1 | -1)
 
 /** Refuses a command because its shift is closed or does not exist. */
 export function notOpen(op: Command['op'], shift: number, view: ShiftView | null): CommandResult {
-  const words = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
-  return refused(op, 'no_shift', words);
+  const message = view?.closed == null ? messageFields('unknown_shift', shift) : messageFields('shift_closed', shift, view.closed.z);
+  return refused(op, 'no_shift', message);
 }
 
 function toShiftView(shift: OpenShift): ShiftView {

@@ -1,8 +1,7 @@
 import type { CommandResult, EventState } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
-import type { Command } from '../../shared/commands';
-import { findLoggedDefinition } from '../../shared/commands';
+import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
 import type { RequestId } from '../../shared/commands/fields';
 import type { Locality } from '../../shared/domain/site';
@@ -16,13 +15,13 @@ import { commandFingerprint, findHandler } from './commands';
 import { checkAtGate, type Scanned } from './commands/admit';
 import { change } from './commands/change';
 import type { State } from './commands/handler';
-import { isUsed, uncount } from './commands/reversal';
+import { isUsed, removeFromShift } from './commands/reversal';
 import { FIRST_HASH, HashChain } from './hashChain';
-import { FIRST_VERSION, type Head, packHead, type TableKind, unpackHead } from './head';
+import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
 import { Pool, type PoolSpec } from './pool';
 import { Programme } from './programme';
 import { expired, unknownCategory, unknownEvent } from './refusals';
-import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, Requests, SettledTable } from './requests';
+import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
 import { Reserves } from './reserves';
 import { Reversals } from './reversals';
 import { Rows } from './rows';
@@ -45,10 +44,10 @@ export class Tickets implements State {
   readonly clerks: Clerks;
   readonly shifts: Shifts;
   readonly sales: Sales;
-  readonly undone: Reversals;
+  readonly reversals: Reversals;
   readonly admissions: Admissions;
   readonly programme: Programme;
-  readonly requests: Requests;
+  readonly requests: RequestTable;
   readonly reserves: Reserves;
   private readonly membership: MembershipEntry[];
   private slot: Slot;
@@ -59,7 +58,7 @@ export class Tickets implements State {
 
   /** Starts empty or from a snapshot. @throws InvariantError if the snapshot is invalid */
   constructor(snapshot: Snapshot | null = null) {
-    const head: Head = snapshot === null ? EMPTY : unpackHead(snapshot);
+    const head: SnapshotHead = snapshot === null ? EMPTY : unpackHead(snapshot);
     const rows = (kind: TableKind) =>
       Rows.restore(
         (snapshot?.parts ?? []).filter((part) => part.kind === kind).map(({ bytes }) => bytes),
@@ -76,13 +75,13 @@ export class Tickets implements State {
     this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'), new Map(head.reportedSince));
     this.reserves = new Reserves(this.programme, head.reserves);
     this.sales = new Sales(this.programme.pools, () => this.siteLocality!.currency, rows('sales'));
-    this.undone = new Reversals(rows('undone'));
-    for (const row of this.undone.afterClose()) uncount(this, this.sales.at(row));
+    this.reversals = new Reversals(rows('undone'));
+    for (const row of this.reversals.afterClose()) removeFromShift(this, this.sales.at(row));
     this.admissions = new Admissions(rows('admissions'));
-    this.requests = new Requests(
+    this.requests = new RequestTable(
       this.sales,
-      new SettledTable(Number.POSITIVE_INFINITY, rows('lasting')),
-      new SettledTable(REFUSALS_KEPT_SLOTS, rows('refusals')),
+      new ResultTable(Number.POSITIVE_INFINITY, rows('lasting')),
+      new ResultTable(REFUSALS_KEPT_SLOTS, rows('refusals')),
       commandFingerprint,
     );
   }
@@ -91,17 +90,17 @@ export class Tickets implements State {
   snapshot(): Snapshot {
     const tables: Readonly<Record<TableKind, { freeze(): readonly Uint8Array[] }>> = {
       sales: this.sales,
-      undone: this.undone,
+      undone: this.reversals,
       admissions: this.admissions,
       shifts: this.shifts,
-      lasting: this.requests.lasting,
-      refusals: this.requests.refusals,
+      lasting: this.requests.permanent,
+      refusals: this.requests.recent,
     };
     const kinds = Object.keys(tables) as TableKind[];
     const frozen = kinds.flatMap((kind) => tables[kind].freeze().map((bytes): SnapshotPart => ({ kind, bytes })));
     const reserves = this.reserves.state();
     const reportedSince = [...this.shifts.reportedSince];
-    const head: Head = {
+    const head: SnapshotHead = {
       slot: this.slot,
       time: this.time,
       hash: this.hash,
@@ -117,8 +116,8 @@ export class Tickets implements State {
       firstRows: {
         ...EMPTY.firstRows,
         sales: this.sales.first,
-        lasting: this.requests.lasting.first,
-        refusals: this.requests.refusals.first,
+        lasting: this.requests.permanent.first,
+        refusals: this.requests.recent.first,
       },
     };
     return { slot: this.slot, hash: this.hash, parts: [...packHead(head), ...frozen] };
@@ -164,7 +163,7 @@ export class Tickets implements State {
 
   /** Returns a function that computes the state hash of the current slot, even if it is called after more slots are applied. */
   hashLater(): () => string {
-    return this.chain.later();
+    return this.chain.lazyHash();
   }
 
   /**
@@ -175,7 +174,7 @@ export class Tickets implements State {
   apply(slot: Slot, value: Value): readonly CommandResult[] {
     invariant(slot === this.slot + 1, `slot ${slot} is applied after slot ${this.slot}`);
     this.slot = slot;
-    this.requests.refusals.expire(slot);
+    this.requests.recent.expire(slot);
     if (value.kind === 'batch' || value.kind === 'recovery') this.advance(value.at);
     const results = this.execute(slot, value);
     this.chain.add(slot, value, results);
@@ -210,7 +209,7 @@ export class Tickets implements State {
   }
 
   view(sale: Sale): SaleView {
-    return saleView(sale, this.undone.ofSale(sale.row), (place) => isUsed(this, sale, place));
+    return saleView(sale, this.reversals.findBySale(sale.row), (ticketIndex) => isUsed(this, sale, ticketIndex));
   }
 
   /** Index of an event among all events, as sales store it; undefined for none. */
@@ -270,14 +269,14 @@ export class Tickets implements State {
     if (membership !== null) this.membership.push(membership);
     switch (value.kind) {
       case 'founding':
-        this.found(value);
+        this.bootstrap(value);
         return [];
       case 'no-op':
         return [];
       case 'recovery':
         for (const pool of this.programme.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
-          this.reserves.doubt(pool.spec.id, pool.recover(soldTo, before!.members.length));
+          this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, before!.members.length));
         }
         return [];
       case 'version':
@@ -286,11 +285,11 @@ export class Tickets implements State {
       case 'configuration':
         return [this.configure(slot, value, membership !== null)];
       case 'batch':
-        return value.commands.map((command, position) => this.once(slot, position + 1, command));
+        return value.commands.map((command, position) => this.applyOnce(slot, position + 1, command));
     }
   }
 
-  private found({ events, locality, version = FIRST_VERSION }: Bootstrap): void {
+  private bootstrap({ events, locality, version = FIRST_VERSION }: Bootstrap): void {
     this.version = version;
     this.siteLocality = locality;
     for (const event of events) {
@@ -314,7 +313,7 @@ export class Tickets implements State {
   }
 
   /** Applies a command at most once. A repeat gets the original result, and a request that is too old to deduplicate is refused. */
-  private once(slot: Slot, index: number, command: Command): CommandResult {
+  private applyOnce(slot: Slot, index: number, command: Command): CommandResult {
     // These two are idempotent, and they must not expire, because a kiosk may be offline for days.
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const known = this.requests.lookup(command, slot);
@@ -342,7 +341,7 @@ export class Tickets implements State {
 }
 
 /** The state before the log. */
-const EMPTY: Head = {
+const EMPTY: SnapshotHead = {
   slot: 0,
   time: 0,
   hash: FIRST_HASH,

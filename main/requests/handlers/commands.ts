@@ -94,7 +94,7 @@ function eventBefore(id: string, deps: HandlerDeps): string | undefined {
   const pending = deps.engine.pending(id);
   if (pending?.op === 'hold' && pending.action.kind === 'make') return pending.action.event;
   const { requests, applied } = deps.engine.tickets;
-  const result = requests.settled(id, applied)?.result;
+  const result = requests.findResult(id, applied)?.result;
   return result?.ok && result.op === 'hold' ? result.event : undefined;
 }
 

@@ -9,7 +9,7 @@ import { notOnSale, type Refused, refused, unknownCategory, unknownEvent, unknow
 import { countTickets, type NewSale, type SaleItem, saleResult } from '../sales';
 import { notOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
-import { recall, tooFew } from './recall';
+import { checkAvailability, recall } from './recall';
 
 /** Sells all of the items or none of them. If two kiosks want the last ticket, the buy that comes first in the log gets it. */
 export const buy: CommandHandler<BuyCommand> = {
@@ -29,8 +29,8 @@ export const buy: CommandHandler<BuyCommand> = {
       available: pool === held?.pool ? pool.availableWith(held.hold) : pool.available,
     }));
     for (const demand of demands) {
-      const short = tooFew(state, command, demand);
-      if (short !== null) return short;
+      const refusal = checkAvailability(state, command, demand);
+      if (refusal !== null) return refusal;
     }
     for (const { pool, categoryIndex } of lines) {
       const left = pool.remainingIn(categoryIndex);
@@ -52,7 +52,7 @@ export const buy: CommandHandler<BuyCommand> = {
     if (recalled !== null) return recalled;
     if (held !== null) {
       held.pool.holds.take(held.hold, wanted.get(held.pool));
-      programme.retimed();
+      programme.updateDeadline();
     }
     const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, remaining: items[0]!.pool.left, items };

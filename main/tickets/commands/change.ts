@@ -2,7 +2,7 @@ import type { ChangeCommand } from '../../../shared/commands/change';
 import { messageFields } from '../../../shared/i18n/messages';
 import { refused, withdrawn } from '../refusals';
 import type { CommandHandler } from './handler';
-import { lent } from './recall';
+import { lentResult } from './recall';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
@@ -20,7 +20,7 @@ export const change: CommandHandler<ChangeCommand> = {
         return refused('change', 'unknown_kiosk', messageFields('no_member', kiosk));
       case 'lent':
         reserves.recallFrom(kiosk, now);
-        return lent(
+        return lentResult(
           'change',
           reserves.open.filter((reserve) => reserve.kiosk === kiosk),
         );

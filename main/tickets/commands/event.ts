@@ -20,9 +20,9 @@ export const event: CommandHandler<EventCommand> = {
       const { event } = action;
       if (programme.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
       if (programme.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
-      const twice = repeated(event.categories);
-      if (twice !== null) return refused('event', 'not_allowed', messageFields('category_twice', twice));
-      if (endsFirst(event)) return refused('event', 'not_allowed', messageFields('ends_first'));
+      const duplicate = findDuplicateId(event.categories);
+      if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
+      if (endsBeforeStart(event)) return refused('event', 'not_allowed', messageFields('ends_first'));
       programme.add(new Pool(event));
       return { ok: true, op: 'event', event: event.id, slot };
     }
@@ -45,27 +45,27 @@ export const event: CommandHandler<EventCommand> = {
         break;
       }
     }
-    programme.retimed();
+    programme.updateDeadline();
     return { ok: true, op: 'event', event: action.event, slot };
   },
 };
 
-type Changed = Extract<EventCommand['action'], { kind: 'change' }>;
+type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
-function change(pool: Pool, action: Changed, now: number): CommandResult | null {
+function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
-  const { smallest } = pool;
-  if (capacity !== undefined && capacity < smallest)
+  const { minCapacity } = pool;
+  if (capacity !== undefined && capacity < minCapacity)
     return refused(
       'event',
       'not_allowed',
-      pool.lent > 0 ? messageFields('below_lent', smallest, pool.spec.name) : messageFields('below_sold', smallest, pool.spec.name),
+      pool.lent > 0 ? messageFields('below_lent', minCapacity, pool.spec.name) : messageFields('below_sold', minCapacity, pool.spec.name),
     );
-  const twice = repeated(categories ?? []);
-  if (twice !== null) return refused('event', 'not_allowed', messageFields('category_twice', twice));
+  const duplicate = findDuplicateId(categories ?? []);
+  if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);
-  if (times.length > 0 && endsFirst({ ...pool.spec, ...Object.fromEntries(times) }))
+  if (times.length > 0 && endsBeforeStart({ ...pool.spec, ...Object.fromEntries(times) }))
     return refused('event', 'not_allowed', messageFields('ends_first'));
   const known = new Set([...pool.spec.categories, ...(categories ?? [])].map(({ id }) => id));
   if (known.size > MAX_CATEGORIES) return refused('event', 'not_allowed', messageFields('categories_full', pool.spec.id, MAX_CATEGORIES));
@@ -84,18 +84,18 @@ function change(pool: Pool, action: Changed, now: number): CommandResult | null 
   if (name !== undefined) pool.rename(name);
   if (times.length > 0) pool.schedule(Object.fromEntries(times), now);
   if (action.reentry !== undefined) pool.allowReentry(action.reentry);
-  if (action.keep !== undefined) pool.keep(action.keep);
+  if (action.keep !== undefined) pool.setKeep(action.keep);
   if (capacity !== undefined) pool.resize(capacity);
-  if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.price([...forSale.values()]);
+  if (categories !== undefined || prices !== undefined || quotas !== undefined) pool.setCategories([...forSale.values()]);
   return null;
 }
 
 /** Whether an event ends before it starts. */
-function endsFirst({ starts, ends }: Pick<Changed, 'starts' | 'ends'>): boolean {
+function endsBeforeStart({ starts, ends }: Pick<EventChange, 'starts' | 'ends'>): boolean {
   return typeof starts === 'string' && typeof ends === 'string' && parseTime(ends) <= parseTime(starts);
 }
 
-function repeated(categories: readonly CategorySpec[]): string | null {
+function findDuplicateId(categories: readonly CategorySpec[]): string | null {
   const seen = new Set<string>();
   for (const { id } of categories) {
     if (seen.has(id)) return id;

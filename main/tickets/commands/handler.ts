@@ -4,7 +4,7 @@ import type { Locality } from '../../../shared/domain/site';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
 import type { Programme } from '../programme';
-import type { Requests } from '../requests';
+import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
 import type { Reversals } from '../reversals';
 import type { Sales } from '../sales';
@@ -17,12 +17,12 @@ export interface State {
   /** The log's time, in ms since 1970. It never goes back. */
   readonly now: number;
   readonly sales: Sales;
-  readonly undone: Reversals;
+  readonly reversals: Reversals;
   readonly admissions: Admissions;
   readonly programme: Programme;
   readonly clerks: Clerks;
   readonly shifts: Shifts;
-  readonly requests: Requests;
+  readonly requests: RequestTable;
   readonly reserves: Reserves;
   /** Whether this incarnation is in the newest configuration. */
   isMember(incarnation: string): boolean;

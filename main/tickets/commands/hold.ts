@@ -3,7 +3,7 @@ import { parseTime } from '../../../shared/domain/eventTimes';
 import { messageFields } from '../../../shared/i18n/messages';
 import { notOnSale, refused, unknownEvent, unknownHold } from '../refusals';
 import type { CommandHandler } from './handler';
-import { recall, tooFew } from './recall';
+import { checkAvailability, recall } from './recall';
 
 /** The maximum number of holds that an event can have at the same time. */
 const MAX_HOLDS = 200;
@@ -20,7 +20,7 @@ export const hold: CommandHandler<HoldCommand> = {
       if (found === null) return unknownHold('hold', action.hold);
       const { pool, hold: released } = found;
       pool.holds.take(released);
-      programme.retimed();
+      programme.updateDeadline();
       return {
         ok: true,
         op: 'hold',
@@ -36,7 +36,7 @@ export const hold: CommandHandler<HoldCommand> = {
     const pool = programme.get(event);
     if (pool === undefined) return refused('hold', 'unknown_event', unknownEvent(event, programme.ids));
     const demand = { pool, n, available: pool.available };
-    const refusal = notOnSale('hold', pool) ?? tooFew(state, command, demand);
+    const refusal = notOnSale('hold', pool) ?? checkAvailability(state, command, demand);
     if (refusal !== null) return refusal;
     if (now >= parseTime(until)) return refused('hold', 'too_late', messageFields('hold_past'));
     if (parseTime(until) > (pool.salesEnd ?? Number.POSITIVE_INFINITY))
@@ -46,7 +46,7 @@ export const hold: CommandHandler<HoldCommand> = {
     if (recalled !== null) return recalled;
     const id = `${slot}.${index}`;
     pool.holds.add({ id, n, for: action.for, until });
-    programme.retimed();
+    programme.updateDeadline();
     return { ok: true, op: 'hold', hold: id, event, n, until, remaining: pool.left, slot };
   },
 };

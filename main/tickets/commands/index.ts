@@ -13,7 +13,7 @@ import { importSale, lend, settle, writeOff } from './reserve';
 import { cancel, voidSale } from './reversal';
 
 /** The handler of each command. The compiler checks that none is missing. */
-const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
+const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
   admit,
   buy,
   cancel,
@@ -33,7 +33,7 @@ const MEANINGS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
 };
 
 export function findHandler({ op }: Command): CommandHandler<Command> {
-  return MEANINGS[op];
+  return HANDLERS[op];
 }
 
 /** Returns a text that is equal for two commands if they ask for the same thing, whoever issued them, where and when. */

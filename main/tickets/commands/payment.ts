@@ -28,10 +28,10 @@ export const payment: CommandHandler<PaymentCommand> = {
     if ('ok' in paid) return paid;
     const toTransaction = (how: Paid) => ({ kind: how.kind, tickets: countTickets(sale), takings: computeTakings(how, total, currency) });
     const [before, after] = [toTransaction(sale.payment), toTransaction(paid)];
-    if (shift !== null && !shifts.holds(shift, before.takings.cash - after.takings.cash))
+    if (shift !== null && !shifts.hasCash(shift, before.takings.cash - after.takings.cash))
       return refused('payment', 'not_allowed', messageFields('drawer_short'));
     if (shift !== null) {
-      shifts.uncount(shift, before);
+      shifts.subtract(shift, before);
       shifts.count(shift, 'sold', after);
     }
     sales.correct(sale, paid);

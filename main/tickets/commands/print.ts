@@ -3,7 +3,7 @@ import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
 import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
-import type { PaperTable } from '../sales';
+import type { PrintTable } from '../sales';
 import { findTicketIndex } from '../sales';
 import type { CommandHandler } from './handler';
 
@@ -14,16 +14,16 @@ import type { CommandHandler } from './handler';
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
 
-  apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets }, slot): CommandResult {
+  apply({ sales }: { readonly sales: PrintTable }, { sale: id, receipt, tickets }, slot): CommandResult {
     const sale = sales.find(id);
     if (sale === null) return unknownSale('print', id);
     if (receipt === true) return { ok: true, op: 'print', sale: id, copies: [sales.claimReceipt(sale)], slot };
     if (sale.status !== 'live') return notLive('print', sale);
-    const places = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
-    if (places.includes(-1)) return unknownSale('print', id);
-    if (places.some((place) => sale.returned[place])) return refunded('print', sale);
+    const ticketIndexes = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
+    if (ticketIndexes.includes(-1)) return unknownSale('print', id);
+    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('print', sale);
     // Read the sale again for each claim, because one command may name the same ticket twice.
-    const copies = places.map((place) => sales.claim(sales.find(id)!, place));
+    const copies = ticketIndexes.map((ticketIndex) => sales.claim(sales.find(id)!, ticketIndex));
     return { ok: true, op: 'print', sale: id, copies, slot };
   },
 } satisfies CommandHandler<PrintCommand>;
@@ -32,16 +32,17 @@ export const print = {
 export const confirm = {
   fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
-  apply({ sales }: { readonly sales: PaperTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
+  apply({ sales }: { readonly sales: PrintTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
     const sale = sales.find(id);
-    const places = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
-    if (sale === null || places.includes(-1)) return unknownSale('confirm', id);
+    const ticketIndexes = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
+    if (sale === null || ticketIndexes.includes(-1)) return unknownSale('confirm', id);
     if (receipt === true && missing?.[0] === sale.receipts - 1) sales.unclaimReceipt(sale);
     // A ticket without a claim can't have been sent to a printer.
-    if (places.some((place) => sale.claims[place] === 0)) return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
-    for (const [index, place] of places.entries()) {
-      if (missing === undefined) sales.confirm(sale, place);
-      else if (sale.claims[place] === (missing[index] ?? -1) + 1) sales.unclaim(sale, place);
+    if (ticketIndexes.some((ticketIndex) => sale.claims[ticketIndex] === 0))
+      return refused('confirm', 'not_allowed', messageFields('not_claimed', id));
+    for (const [index, ticketIndex] of ticketIndexes.entries()) {
+      if (missing === undefined) sales.confirm(sale, ticketIndex);
+      else if (sale.claims[ticketIndex] === (missing[index] ?? -1) + 1) sales.unclaim(sale, ticketIndex);
     }
     return { ok: true, op: 'confirm', sale: id, slot };
   },

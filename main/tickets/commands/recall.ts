@@ -17,22 +17,22 @@ export interface Demand {
 }
 
 /** Returns a refusal if there are too few tickets even after recalling all reachable reserves, or null if there are enough. */
-export function tooFew(state: State, { op, without = [] }: Recalling, { pool, n, available }: Demand): Refused | null {
+export function checkAvailability(state: State, { op, without = [] }: Recalling, { pool, n, available }: Demand): Refused | null {
   if (n <= available) return null;
   const { id, name } = pool.spec;
-  const away = holding(state, [pool]).filter((reserve) => without.includes(reserve.id));
-  const held = away.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
+  const unreachable = findReservesWith(state, [pool]).filter((reserve) => without.includes(reserve.id));
+  const held = unreachable.reduce((sum, reserve) => sum + numbersIn(reserve, id).length, 0);
   const remaining = available + pool.lent - held;
   if (n <= remaining) return null;
-  const kiosks = [...new Set(away.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
+  const kiosks = [...new Set(unreachable.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   if (remaining === 0)
     return {
       ...refused(op, 'sold_out', held === 0 ? messageFields('sold_out', name) : messageFields('sold_out_but_lent', name, kiosks, held)),
       remaining,
     };
-  const words =
+  const message =
     held === 0 ? messageFields('not_enough', name, remaining, n) : messageFields('not_enough_but_lent', name, remaining, kiosks, held);
-  return { ...refused(op, 'not_enough', words), remaining };
+  return { ...refused(op, 'not_enough', message), remaining };
 }
 
 /** Recalls the reserves that are needed to meet the demands, and returns the result `lent`. Returns null if no recall is needed. */
@@ -40,13 +40,13 @@ export function recall(state: State, { op }: Recalling, demands: readonly Demand
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;
   for (const pool of pools) pool.recall(state.now);
-  return lent(op, holding(state, pools));
+  return lentResult(op, findReservesWith(state, pools));
 }
 
-export function lent(op: Recalling['op'], reserves: readonly Reserve[]): Refused {
+export function lentResult(op: Recalling['op'], reserves: readonly Reserve[]): Refused {
   return { ...refused(op, 'lent', messageFields('lent')), reserves: reserves.map(({ id }) => id) };
 }
 
-function holding({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
+function findReservesWith({ reserves }: State, pools: readonly Pool[]): readonly Reserve[] {
   return reserves.open.filter((reserve) => pools.some(({ spec }) => numbersIn(reserve, spec.id).length > 0));
 }

@@ -67,7 +67,7 @@ const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 're
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
-    const reports = command.sales.map((sale) => enter(state, sale, slot, index));
+    const reports = command.sales.map((sale) => recordOfflineSale(state, sale, slot, index));
     const reserve = state.reserves.heldBy(command.incarnation);
     const ends = command.last && reserve?.id === command.reserve;
     const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
@@ -87,30 +87,30 @@ export const importSale: CommandHandler<ImportCommand> = {
   fingerprint: ({ sale }) => [sale.sale, sale.secret],
   apply(state, { sale }, slot, index) {
     // The ledger may be a copy from before the tickets were printed.
-    return { ok: true, op: 'import', ...enter(state, asPrinted(sale), slot, index), slot };
+    return { ok: true, op: 'import', ...recordOfflineSale(state, asPrinted(sale), slot, index), slot };
   },
 };
 
 /** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
-function enter(state: State, made: ReserveSale, slot: Slot, index: number): Report {
+function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): Report {
   const { sales, programme, shifts, reserves } = state;
-  if (sales.reported(made) !== null) return { sales: [], notes: [] };
-  const lost = made.items.find(({ event }) => programme.get(event) === undefined);
+  if (sales.reported(offlineSale) !== null) return { sales: [], notes: [] };
+  const lost = offlineSale.items.find(({ event }) => programme.get(event) === undefined);
   if (lost !== undefined) {
-    const note: Note = { kind: 'event_lost', sale: made.sale, event: lost.event };
-    if (!reserves.alarms.some((alarm) => alarm.note.sale === made.sale)) reserves.alarms.push({ note, at: state.now });
+    const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: lost.event };
+    if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.alarms.push({ note, at: state.now });
     return { sales: [], notes: [note] };
   }
 
   // Gates have recorded admissions under these tickets' numbers, which must be moved to the sale. Skip a number that was written off and
   // lent again, because its admission belongs to another kiosk's ticket.
-  const reserve = reserves.get(reserveOfSale(made.sale));
-  const keys = made.items.flatMap(({ event, tickets }) =>
+  const reserve = reserves.get(reserveOfSale(offlineSale.sale));
+  const keys = offlineSale.items.flatMap(({ event, tickets }) =>
     tickets.map((number) => ((reserves.findHolder(event, number) ?? reserve) === reserve ? unreportedKey(state, event, number) : null)),
   );
-  const name = sales.nameFor(made);
-  const { requestId, notes } = claimRequest(state, made, name, slot, index);
-  const items = made.items.map(({ event, category, price, tickets }) => {
+  const name = sales.recordedId(offlineSale);
+  const { requestId, notes } = claimRequest(state, offlineSale, name, slot, index);
+  const items = offlineSale.items.map(({ event, category, price, tickets }) => {
     const pool = programme.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
     pool.tally(categoryIndex, tickets.length);
@@ -121,33 +121,40 @@ function enter(state: State, made: ReserveSale, slot: Slot, index: number): Repo
     return { pool, categoryIndex, price, tickets };
   });
   // After a recovery, the shift may be lost, and its number given to another one.
-  const drawer = made.shift === null ? null : shifts.view(made.shift);
-  const shift = drawer?.kiosk === made.kiosk && drawer.clerk === made.clerk ? made.shift : null;
-  const sale = sales.addReported({ ...made, name, requestId, slot, index, shift, items }, made.marks);
+  const drawer = offlineSale.shift === null ? null : shifts.view(offlineSale.shift);
+  const shift = drawer?.kiosk === offlineSale.kiosk && drawer.clerk === offlineSale.clerk ? offlineSale.shift : null;
+  const sale = sales.addReported({ ...offlineSale, name, requestId, slot, index, shift, items }, offlineSale.marks);
   const total = totalPrice(sale);
 
-  for (const [place, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, place });
+  for (const [ticketIndex, key] of keys.entries()) if (key !== null) state.admissions.move(key, { sale: sale.row, ticketIndex });
   if (shift !== null) {
     const takings = computeTakings(sale.payment, total, state.locality!.currency);
     shifts.countReported(shift, { kind: sale.payment.kind, tickets: countTickets(sale), takings });
   }
-  notes.push(...changesSince(state, sale));
+  notes.push(...describeChanges(state, sale));
   for (const note of notes) if (ALARMS.has(note.kind)) reserves.alarms.push({ note, at: state.now });
-  return { sales: [{ sale: name, requestId: made.requestId, items: soldItems(sale), total }], notes };
+  return { sales: [{ sale: name, requestId: offlineSale.requestId, items: soldItems(sale), total }], notes };
 }
 
 /** Chooses the request id under which an offline sale is recorded. This is its own id, unless another command has already used it. */
-function claimRequest(state: State, made: ReserveSale, sale: string, slot: Slot, index: number): { requestId: string; notes: Note[] } {
-  const { requestId, kiosk, clerk } = made;
-  const spareId = `reserve:${sale}:${made.secret}`;
+function claimRequest(
+  state: State,
+  offlineSale: ReserveSale,
+  sale: string,
+  slot: Slot,
+  index: number,
+): { requestId: string; notes: Note[] } {
+  const { requestId, kiosk, clerk } = offlineSale;
+  const spareId = `reserve:${sale}:${offlineSale.secret}`;
   const earlier = state.sales.ofRequest(requestId);
-  if (earlier === null) return { requestId: state.requests.settled(requestId, slot)?.result.ok ? spareId : requestId, notes: [] };
+  if (earlier === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? spareId : requestId, notes: [] };
   if (earlier.status === 'never' || earlier.status === 'cancelled')
     return { requestId: spareId, notes: [{ kind: 'request_cancelled', sale }] };
   const other = saleId(earlier);
   // The kiosk may have sent the request before it went offline, and then sold from its reserve instead. If that first attempt was applied
   // too, it is cancelled here, because a separate `cancel` command could expire.
-  const wasGivenUp = made.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(made));
+  const wasGivenUp =
+    offlineSale.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(offlineSale));
   const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
   return { requestId: spareId, notes: [{ kind: 'repeated', sale, other }] };
@@ -162,8 +169,8 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: programme.pools.indexOf(pool), ticket: number });
   const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
-    const place = findTicketIndex(sale, pool.spec.id, number);
-    return !sale.returned[place] || isUsed(state, sale, place);
+    const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
+    return !sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex);
   });
   if (other === undefined) pool.heldBack -= 1;
   else pool.noteSoldTwice(number);
@@ -171,7 +178,7 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
 }
 
 /** What has happened to the events, the prices and the shift of a sale since it was made. */
-function changesSince({ shifts }: State, sold: Sale): Note[] {
+function describeChanges({ shifts }: State, sold: Sale): Note[] {
   const { items, shift } = sold;
   const sale = saleId(sold);
   const cancelled = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));

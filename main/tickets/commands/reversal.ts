@@ -9,7 +9,7 @@ import { messageFields } from '../../../shared/i18n/messages';
 import type { Command } from '../../log/values';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import { reserveOfSale } from '../reserves';
-import { countTickets, findTicketIndex, placesLeft, type Sale, saleId, selectTickets, soldItems, totalPrice } from '../sales';
+import { countTickets, findTicketIndex, type Sale, saleId, selectTickets, soldItems, totalPrice, validTicketIndexes } from '../sales';
 import { notOpen } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
@@ -23,18 +23,18 @@ export const cancel: CommandHandler<CancelCommand> = {
   apply(state, command, slot, index) {
     const { sales, requests, locality } = state;
     const { requestId, target, kiosk, clerk, at } = command;
-    const done = (undone: Sale | null): CommandResult => ({
+    const done = (cancelled: Sale | null): CommandResult => ({
       ok: true,
       op: 'cancel',
       target,
-      sale: undone === null ? null : saleId(undone),
-      items: undone === null ? [] : soldItems(undone),
+      sale: cancelled === null ? null : saleId(cancelled),
+      items: cancelled === null ? [] : soldItems(cancelled),
       slot,
     });
     if (target === requestId) return notCancellable(target);
     const sale = sales.ofRequest(target);
     if (sale === null) {
-      const settled = requests.settled(target, slot);
+      const settled = requests.findResult(target, slot);
       if (settled?.result.ok) return notCancellable(target);
       if (settled === null) sales.addCancelled(target, slot, index, kiosk, clerk, at);
       return done(null);
@@ -42,14 +42,14 @@ export const cancel: CommandHandler<CancelCommand> = {
     if (sale.status === 'cancelled' || sale.status === 'never') return done(null);
     if (sale.status === 'void') return notLive('cancel', sale);
     if (sale.returned.includes(true)) return refused('cancel', 'already_void', messageFields('refunded_in_part', saleId(sale)));
-    const places = placesLeft(sale);
-    const unseen = sale.receipts === 0 && sale.claims.every((claims, place) => claims === 0 && !isUsed(state, sale, place));
+    const ticketIndexes = validTicketIndexes(sale);
+    const unseen = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
     if (!unseen) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
     const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
-    if (sale.shift !== null && !state.shifts.holds(sale.shift, cash))
+    if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash))
       return refused('cancel', 'not_allowed', messageFields('refund_short'));
-    takeBack(state, slot, sale, places, command);
-    uncount(state, sale);
+    reverseTickets(state, slot, sale, ticketIndexes, command);
+    removeFromShift(state, sale);
     return done(sale);
   },
 };
@@ -79,20 +79,20 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || at - sale.at > UNDO_MS))
       return refused('void', 'too_late', messageFields('void_late'));
     const named = command.tickets?.map(({ event, number }) => findTicketIndex(sale, event, number));
-    const places = named === undefined ? placesLeft(sale) : [...new Set(named)];
-    if (places.includes(-1)) return refused('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
-    if (places.some((place) => sale.returned[place])) return refunded('void', sale);
-    const used = places.filter((place) => isUsed(state, sale, place));
+    const ticketIndexes = named === undefined ? validTicketIndexes(sale) : [...new Set(named)];
+    if (ticketIndexes.includes(-1)) return refused('void', 'unknown_sale', messageFields('not_all_of_sale', command.sale));
+    if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('void', sale);
+    const used = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (used.length > 0 && command.manager !== true) return refused('void', 'already_used', messageFields('used_refund', command.sale));
-    const part = selectTickets(sale, places);
-    const [left, total] = [totalPrice(selectTickets(sale, placesLeft(sale))), totalPrice(part)];
+    const part = selectTickets(sale, ticketIndexes);
+    const [left, total] = [totalPrice(selectTickets(sale, validTicketIndexes(sale))), totalPrice(part)];
     const refund = computeRefund(sale.payment, left, left - total, locality!.currency);
     const { expects, shift } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
       return refused('void', 'price_changed', messageFields('refund_changed', command.sale));
     if (shift !== undefined && !shifts.isOpen(shift)) return notOpen('void', shift, shifts.view(shift));
-    if (shift !== undefined && !shifts.holds(shift, refund.cash)) return refused('void', 'not_allowed', messageFields('refund_short'));
-    takeBack(state, slot, sale, places, command);
+    if (shift !== undefined && !shifts.hasCash(shift, refund.cash)) return refused('void', 'not_allowed', messageFields('refund_short'));
+    reverseTickets(state, slot, sale, ticketIndexes, command);
     if (shift !== undefined) shifts.count(shift, 'back', { kind: sale.payment.kind, tickets: countTickets(part), takings: refund });
     return {
       ok: true,
@@ -108,26 +108,32 @@ export const voidSale: CommandHandler<VoidCommand> = {
 };
 
 /** Whether somebody was admitted with the ticket at this index in the sale. */
-export function isUsed({ admissions }: State, { row }: Sale, place: number): boolean {
-  return admissions.find({ sale: row, place }) !== null;
+export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number): boolean {
+  return admissions.find({ sale: row, ticketIndex }) !== null;
 }
 
 /** Reverses the sale of some tickets, given by their indexes in the sale. Unused numbers return to the pool; used ones stay taken. */
-export function takeBack(state: State, slot: Slot, sale: Sale, places: readonly number[], command: CancelCommand | VoidCommand): void {
-  const { sales, shifts, undone } = state;
+export function reverseTickets(
+  state: State,
+  slot: Slot,
+  sale: Sale,
+  ticketIndexes: readonly number[],
+  command: CancelCommand | VoidCommand,
+): void {
+  const { sales, shifts, reversals: cancelled } = state;
   const status = command.op === 'cancel' ? 'cancelled' : 'void';
-  const free = places.filter((place) => !isUsed(state, sale, place));
+  const free = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex));
   for (const { pool, tickets, categoryIndex } of selectTickets(sale, free).items) pool.giveBack(tickets, categoryIndex);
-  sales.giveBack(sale, places, status);
+  sales.giveBack(sale, ticketIndexes, status);
   const { at, kiosk, clerk, approver = null } = command;
   const reason = command.op === 'void' ? (command.reason ?? null) : null;
   const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
-  undone.add({ sale: sale.row, places, status, afterClose, slot, at, kiosk, clerk, approver, reason });
+  cancelled.add({ sale: sale.row, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason });
 }
 
 /** Removes a cancelled sale from the totals of its shift. */
-export function uncount({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
+export function removeFromShift({ shifts, locality }: Pick<State, 'shifts' | 'locality'>, sale: Sale): void {
   const { kind } = sale.payment;
   const takings = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
-  if (sale.shift !== null) shifts.uncount(sale.shift, { kind, tickets: countTickets(sale), takings });
+  if (sale.shift !== null) shifts.subtract(sale.shift, { kind, tickets: countTickets(sale), takings });
 }
