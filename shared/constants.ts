@@ -7,12 +7,12 @@ import type { KioskId } from './ballot';
 /** Kiosk ids are whole numbers from 1 to 255. */
 export const KIOSK_ID_MAX = 255;
 
-/** For code that starts without the schemas. */
+/** Checks a kiosk id without zod, for code that runs before the schemas are loaded. */
 export function isKioskId(value: unknown): value is KioskId {
   return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= KIOSK_ID_MAX;
 }
 
-/** The clerk of a demo, and the cash in the drawer at first. */
+/** The clerk of a demo site, and the initial cash in the drawer in cents. */
 export const DEMO_CLERK = { id: 'demo', name: 'Demo clerk', pin: '1234', float: 10_000 };
 
 /** Ids of sites, events and categories. They are also used as file names. */
@@ -58,7 +58,7 @@ export const CODE_LETTERS_MAX = 512;
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;
 export type Permission = (typeof PERMISSIONS)[number];
 
-/** For this time a clerk undoes an own sale or scan without a manager. */
+/** For this long, clerks can undo their own sale or scan without a manager. */
 export const UNDO_MS = 60_000;
 
 /** Settings of a new window. */

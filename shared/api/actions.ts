@@ -11,7 +11,7 @@ export interface ActionView {
   readonly command: CommandView;
   /** The final response; null while the outcome is unknown. */
   readonly response: Response | null;
-  /** A cancellation is saved. The action may still take effect until the log has that cancellation. */
+  /** True if a cancellation has been saved. The action can still take effect until that cancellation is in the log. */
   readonly cancelling: boolean;
   /** The current step of a membership change. */
   readonly progress: ProgressResponse | null;

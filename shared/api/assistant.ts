@@ -6,9 +6,9 @@ import { settingsSchema } from './settings';
 /** Longest provisioning file, in characters: twice the size of the largest site file. */
 export const PROVISIONING_MAX_LENGTH = 4 * 1024 * 1024;
 
-/** The choices of the first start. */
+/** The options that are chosen when a kiosk is first started. */
 export const installChoicesSchema = z.strictObject({
-  /** Full screen and locked keys. Leaving takes a manager's PIN. */
+  /** Runs in full screen with the system's shortcuts blocked. Leaving requires a manager's PIN. */
   kioskMode: z.boolean(),
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
@@ -17,7 +17,7 @@ export const installChoicesSchema = z.strictObject({
   printer: z.string().max(200).nullable(),
 });
 
-/** A provisioning file, and for which kiosk it is. */
+/** A provisioning file and the kiosk that it is for. */
 export interface FoundFile {
   readonly site: string;
   readonly kiosk: KioskId;

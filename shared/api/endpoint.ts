@@ -5,11 +5,11 @@ import type { ProgressResponse, Response } from './responses';
 /** Longest request on the local socket, in bytes. */
 export const REQUEST_LINE_MAX = 64 * 1024;
 
-/** A line from a client to its kiosk. The answer has the same `seq`. */
+/** One line from a client to its kiosk. The response has the same `seq`. */
 export const endpointRequestSchema = z.strictObject({ seq: z.int().min(0), request: requestSchema });
 export type EndpointRequest = z.infer<typeof endpointRequestSchema>;
 
-/** A line from a kiosk to its client. Progress may come before the answer. `currency` is that of all amounts. */
+/** One line from a kiosk to its client. Progress lines may precede the response. `currency` applies to all amounts. */
 export type EndpointReply =
   | { readonly seq: number; readonly currency: string; readonly answer: Response }
   | { readonly seq: number; readonly progress: ProgressResponse };

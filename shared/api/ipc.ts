@@ -4,7 +4,7 @@ import type { Access } from './access';
 import type { ElsewhereSale } from './printing';
 import type { SaleRef } from './service';
 
-/** The page calls all routes on one channel, and receives their new results on the other. */
+/** The page calls all routes on one IPC channel, and receives pushed updates on the other. */
 export const CALL_CHANNEL = 'kiosk:call';
 export const UPDATE_CHANNEL = 'kiosk:update';
 
@@ -13,7 +13,7 @@ export interface Route<Argument = never, Result = unknown> {
   /** Who may call it. This may depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
   readonly schema: z.ZodType;
-  /** @throws AppError with a message for the clerk */
+  /** Handles a call. @throws AppError with a message for the clerk */
   readonly handle: (argument: Argument) => Result;
 }
 
@@ -34,7 +34,10 @@ export interface Bridge {
   onUpdate(listener: (route: string, update: Update) => void): void;
 }
 
-/** counter: full screen, locked keys, and a PIN to leave. demo: opened by `npm start`, which starts other kiosks on request. */
+/**
+ * How the window runs. `counter` is full screen, with shortcuts blocked and a PIN to leave. `demo` is opened by `npm start`, and can start
+ * other kiosks.
+ */
 export type WindowMode = 'plain' | 'counter' | 'demo';
 
 export interface TicketDocument {
@@ -46,7 +49,7 @@ export interface TicketDocument {
   readonly svg: string;
   /** What would be printed next: 0 is the original, n is COPY n. */
   readonly copy: number;
-  /** It was printed for certain. */
+  /** True if the ticket is known to have been printed. */
   readonly onPaper: boolean;
 }
 

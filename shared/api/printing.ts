@@ -2,10 +2,11 @@ import type { LocalizedMessage } from '../i18n/messages';
 import type { SaleRef } from './service';
 
 /**
- * - queued: waits in this kiosk.
- * - rendering: claimed in the log; the page is being made.
- * - submitted: given to the spooler, or about to be.
- * - unknown: the spooler does not know it. Only a clerk can see whether it was printed.
+ * The state of a print job.
+ * - queued: it is waiting in this kiosk.
+ * - rendering: it is being claimed in the log, or its page is being rendered.
+ * - submitted: it has been handed to the spooler, or is about to be.
+ * - unknown: the spooler has no record of it, so only a clerk can tell whether it was printed.
  */
 export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'done' | 'failed' | 'unknown';
 
@@ -32,7 +33,7 @@ export type PrintReason =
   /** This system's spooler does not report what becomes of a job. */
   | 'not_told';
 
-/** untold: the system does not report the printer's state. none: there is no printer with this name. */
+/** The states of a printer. `untold` means that the system reports no state, and `none` that no printer has this name. */
 export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
@@ -116,16 +117,18 @@ export interface ElsewhereSale extends SaleRef {
   readonly away: boolean;
 }
 
-/** copy: print it again. printed: it was printed. drop: remove it from the queue and cancel it at the spooler. */
+/**
+ * What a clerk can decide about a job: print it again (`copy`), confirm that it was `printed`, or `drop` it and cancel it at the spooler.
+ */
 export const PRINT_ANSWERS = ['copy', 'printed', 'drop'] as const;
 export type PrintAnswerKind = (typeof PRINT_ANSWERS)[number];
 
-/** The job may still be printed. */
+/** Reports whether a job may still be printed without a clerk's help. */
 export function isOnItsWay({ state }: Pick<PrintJobView, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
-/** The job waits for a clerk's decision. */
+/** Reports whether a job is waiting for a clerk's decision. */
 export function asksClerk({ state }: Pick<PrintJobView, 'state'>): boolean {
   return state === 'failed' || state === 'unknown';
 }

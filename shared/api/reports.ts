@@ -17,9 +17,9 @@ export const searchQuerySchema = z.strictObject({
   payment: z.enum(PAYMENT_KINDS).optional(),
   status: z.enum(['live', 'cancelled', 'void']).optional(),
   shift: z.int().min(1).optional(),
-  /** `next` of the previous page. */
+  /** The `next` value of the previous page, to continue from there. */
   before: z.int().min(0).optional(),
-  /** `next` of an earlier search: this one ends where that one did. */
+  /** The `next` value of an earlier search. This search stops at the same row. */
   until: z.int().min(0).optional(),
   limit: z.int().min(1).max(SEARCH_SALES_MAX),
 });
@@ -41,7 +41,7 @@ export const reportQuerySchema = z.strictObject({
 });
 export type ReportQuery = z.infer<typeof reportQuerySchema>;
 
-/** What was sold in a period, and what was returned in it (`back`), whenever that was sold. */
+/** The figures of a period: what was sold in it, and what was refunded in it (`back`), whenever that was sold. */
 export interface Figures {
   readonly sales: number;
   readonly tickets: number;
@@ -60,7 +60,7 @@ export interface EventFigures extends Figures {
   readonly categories: readonly (Figures & { readonly category: string; readonly name: string })[];
 }
 
-/** Computed from the log, as far as this kiosk has applied it. */
+/** A sales report, computed from the part of the log that this kiosk has applied. */
 export interface SalesReport {
   readonly applied: Slot;
   readonly totals: Figures;
@@ -76,7 +76,7 @@ export interface SalesReport {
 export interface MembershipChange {
   readonly slot: Slot;
   readonly kind: 'founding' | 'configuration' | 'recovery';
-  /** For example `add 4`. Null for a founding or a recovery, or if this kiosk lacks that part of the log. */
+  /** For example `add 4`. It is null for the bootstrap entry and for a recovery, and if this kiosk lacks that part of the log. */
   readonly change: string | null;
   readonly members: readonly KioskId[];
   readonly generation: number;

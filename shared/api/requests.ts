@@ -7,7 +7,7 @@ export const requestSchema = z.discriminatedUnion('op', [first!, ...others]);
 export type Request = z.infer<typeof requestSchema>;
 export type Operation = Request['op'];
 
-/** A request that changes the state of the site. It may have an id; its answers always do. */
+/** A request that changes the state of the site. Its id is optional, but its response always has one. */
 export type ChangingRequest = Extract<Request, { id?: unknown }>;
 
 /** A request of the page. Each change has an id, so that it takes effect once however often it is sent. */

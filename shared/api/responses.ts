@@ -16,7 +16,7 @@ import type { LocalizedMessage } from '../i18n/messages';
 export type AppliedReason =
   | 'sold_out'
   | 'not_enough'
-  /** The one reason that is not final: reserves have to come back first. The kiosk tries again, and no client hears of it. */
+  /** Reserves must be recalled first. This is the only reason that is not final: the kiosk retries, and clients never see it. */
   | 'lent'
   | 'closed'
   | 'cancelled'
@@ -35,7 +35,7 @@ export type AppliedReason =
   | 'not_allowed'
   /** The payment does not fit the total, for example too little cash. */
   | 'not_paid'
-  /** The amount is not the one that the customer was told. */
+  /** The amount differs from the one that the customer was quoted. */
   | 'price_changed'
   /** The shift is not open. */
   | 'no_shift'
@@ -43,14 +43,14 @@ export type AppliedReason =
   | 'already_used'
   /** Nobody is inside with this ticket. */
   | 'not_inside'
-  /** Only a manager undoes a scan after a minute, or that of another clerk. Or a hold would end before it begins. */
+  /** Undoing a scan needs a manager, because it is older than a minute or another clerk made it. Or the end time of a hold is invalid. */
   | 'too_late'
-  /** The ticket is for an event that this gate doesn't let in now. It is not used up. */
+  /** The ticket is for an event that this gate is not admitting now. It stays valid. */
   | 'wrong_event'
   /** Not a ticket code of this site. */
   | 'bad_code'
   | 'unknown_clerk';
-/** Why a kiosk or client gives no answer from the log. After `timeout` the outcome is unknown. */
+/** Why a kiosk or the client responded without a result from the log. After `timeout`, the outcome is unknown. */
 export type LocalReason =
   | 'bad_request'
   | 'faulty'
@@ -59,7 +59,7 @@ export type LocalReason =
   | 'timeout'
   /** Nobody is signed in at the window, or the screen is locked. */
   | 'signed_out'
-  /** The clerk may not do this. A manager's PIN helps. */
+  /** The clerk lacks a permission. A manager can approve the request with a PIN. */
   | 'not_permitted'
   | 'wrong_pin';
 export type Reason = AppliedReason | LocalReason;
@@ -75,17 +75,17 @@ export interface SoldItem {
 export interface Admission {
   readonly kiosk: KioskId;
   readonly clerk: string;
-  /** ms since 1970, by that kiosk's clock. */
+  /** The log's time, in ms since 1970. */
   readonly at: number;
   readonly slot: Slot;
 }
 
-/** When and where a sale was undone. */
+/** When, where and by whom a sale was refunded or cancelled. */
 export type Undoing = Admission;
 
 /** The result of closing a shift, in cents. */
 export interface Counted {
-  /** Number of the Z report. The whole site counts them without gaps. */
+  /** The number of the Z report. These numbers are consecutive across the whole site. */
   readonly z: number;
   readonly expected: number;
   readonly counted: number;
@@ -103,11 +103,11 @@ export type CommandResult =
       /** The message as code and values, for a window in another language. */
       readonly said: LocalizedMessage;
       readonly remaining?: number;
-      /** lent: the reserves that are recalled. */
+      /** For `lent`: the reserves that are being recalled. */
       readonly reserves?: readonly string[];
-      /** already_used: the first admission. */
+      /** For `already_used`: the earlier admission. */
       readonly first?: Admission;
-      /** wrong_event: the event on the ticket. */
+      /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;
     };
@@ -134,19 +134,19 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly open: boolean;
   /** How many people are inside; absent for none. */
   readonly inside?: number;
-  /** Its sales ended by themselves. */
+  /** Set if sales have ended automatically. */
   readonly ended?: true;
-  /** It does not take place. */
+  /** Set if the event was cancelled. */
   readonly cancelled?: true;
   /** Tickets that are held for somebody, the oldest first; absent for none. They do not count as remaining. */
   readonly holds?: readonly Hold[];
-  /** A manager opened it again after it was over, so its sales no longer end by themselves. */
+  /** Set if a manager reopened the event after it was over, so that its sales no longer end automatically. */
   readonly reopened?: true;
   /** How many of the remaining tickets are in reserves; absent for none. */
   readonly lent?: number;
   /** Number of tickets that a lost kiosk or a lost part of the log may have sold. They are not on sale. */
   readonly heldBack?: number;
-  /** The highest free number is sold first, since a recovery. */
+  /** Set if the highest free number is sold first, which a recovery causes. */
   readonly downward?: boolean;
 }
 
@@ -247,7 +247,7 @@ export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' 
 
 export interface Refusal {
   readonly ok: false;
-  /** The operation; the first word of a line that can't be parsed. */
+  /** The operation, or the first word of a line that can't be parsed. */
   readonly op: string;
   /** Set for every command that changes the state. */
   readonly requestId?: RequestId;
@@ -255,21 +255,21 @@ export interface Refusal {
   readonly message: string;
   /** The message as code and values, for a window in another language. Absent if only clients see it. */
   readonly said?: LocalizedMessage;
-  /** not_permitted: a manager with this permission can approve it with a PIN. */
+  /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
   readonly needs?: Permission;
   readonly remaining?: number;
-  /** already_used: the first admission. */
+  /** For `already_used`: the earlier admission. */
   readonly first?: Admission;
-  /** wrong_event: the event on the ticket. */
+  /** For `wrong_event`: the event on the ticket. */
   readonly event?: string;
-  /** already_void or cancelled, for a scanned ticket: when and where its sale was undone. */
+  /** For a scanned ticket that is `already_void` or `cancelled`: when and where that happened. */
   readonly undone?: Undoing;
 }
 
-/** The final answer to a request. */
+/** The final response to a request. */
 export type Response = OkResponse | Refusal;
 
-/** Exit status of the client for an answer. A prompt exits with the highest one. */
+/** Returns the client's exit status for a response. An interactive session exits with the highest status of its responses. */
 export function exitStatus(response: Response): 0 | 1 | 2 | 3 | 4 {
   if (response.ok) return 0;
   if (response.reason === 'bad_request') return 2;

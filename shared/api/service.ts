@@ -8,7 +8,7 @@ import type { Request } from './requests';
 import type { EventState, LogEntryView, ProgressResponse, Response, Role, SoldItem } from './responses';
 import type { Approval, SessionView } from './session';
 
-/** Whether a kiosk can sell. starting: it has just started, and does not know yet whom it reaches. */
+/** Whether a kiosk can sell. While it is `starting`, it does not know yet which peers it can reach. */
 export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
 
 export type { BootstrapWait, NotSelling };
@@ -17,18 +17,18 @@ export interface KioskOnScreen {
   readonly id: KioskId;
   readonly name: string;
   readonly address: string;
-  /** joining: a new configuration is not yet in force. lost: a member that lost its data. none: not linked and no member. */
+  /** `joining`: its configuration is not in force yet. `lost`: a member that has lost its data. `none`: neither connected nor a member. */
   readonly standing: 'member' | 'joining' | 'learner' | 'removed' | 'lost' | 'none';
   readonly leader: boolean;
   readonly self: boolean;
   readonly linked: boolean;
-  /** It has every chosen entry up to this slot, as it said last; null if it does not answer. */
+  /** Its commit index as it last reported it, or null if it does not respond. */
   readonly chosen: Slot | null;
   /** How many slots it is behind the most advanced kiosk; null if it is not linked. */
   readonly lag: number | null;
-  /** Time since it was last heard, in steps; null for never since this kiosk started. */
+  /** The time since it was last heard from, coarsely rounded. It is null if it has not been heard since this kiosk started. */
   readonly heardMs: number | null;
-  /** The kiosks that it says it reaches; null if it does not answer. */
+  /** The kiosks that it reports being connected to, or null if it does not respond. */
   readonly reaches: readonly KioskId[] | null;
   /** Its printer; null if it is not linked or has no window. */
   readonly printer: ChosenPrinter | null;
@@ -38,7 +38,7 @@ export interface KioskOnScreen {
 export interface CertificateView {
   /** ms since 1970. */
   readonly expiresAt: number;
-  /** soon: it expires within EXPIRY_WARNING_MS. */
+  /** The state is `soon` if the certificate expires within EXPIRY_WARNING_MS. */
   readonly state: 'good' | 'soon' | 'expired';
 }
 
@@ -48,7 +48,7 @@ export interface PendingView {
   readonly op: Command['op'];
   /** ms since 1970, by this kiosk's clock. */
   readonly at: number;
-  /** cancel: the request to cancel. */
+  /** For a `cancel`: the request to cancel. */
   readonly target: string | null;
 }
 
@@ -75,9 +75,9 @@ export interface KioskView {
   readonly applied: Slot;
   readonly runtime: string;
   readonly appVersion: string;
-  /** How far this machine's clock is ahead of the time that the site agrees on, in whole minutes as ms; 0 if it is right. */
+  /** How far this machine's clock is ahead of the site's time, in ms, rounded to whole minutes. */
   readonly clockOffMs: number;
-  /** Requests that have left this kiosk without an answer. */
+  /** Requests that this kiosk has sent and that have no response yet. */
   readonly pending: readonly PendingView[];
   /** This kiosk lost its data. It may sell, but has no vote until it is readmitted. */
   readonly lostData: boolean;
@@ -85,18 +85,18 @@ export interface KioskView {
   readonly certificate: CertificateView;
   /** Why this kiosk has failed; null if it has not. */
   readonly problem: string | null;
-  /** What the operator should correct. The kiosk sells nevertheless. */
+  /** Problems that the operator should correct, but that don't stop sales. */
   readonly warnings: readonly LocalizedMessage[];
-  /** Who holds which numbers, as far as the log is known here. */
+  /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
   /** Null if this kiosk has never asked for a reserve. */
   readonly reserve: OwnReserve | null;
 }
 
-/** live: some tickets are valid. */
+/** A sale is `live` as long as at least one of its tickets is valid. */
 export type SaleStatus = 'live' | 'cancelled' | 'void';
 
-/** void: it was given back, and is no longer valid. */
+/** A ticket is `void` if it was refunded or cancelled. */
 export type TicketState = 'good' | 'used' | 'void';
 
 /** A sale in the log, or in this kiosk's ledger. */
@@ -109,7 +109,7 @@ export interface SaleView {
   /** ms since 1970, by the log's time. */
   readonly at: number;
   readonly status: SaleStatus;
-  /** Only this kiosk's ledger has it so far. `slot` is that of its reserve. */
+  /** Set for an offline sale that is only in this kiosk's ledger so far. `slot` is then the slot of its reserve. */
   readonly unreported?: true;
   readonly total: number;
   readonly payment: Paid;
@@ -117,7 +117,7 @@ export interface SaleView {
   readonly shift: number | null;
   /** How often the receipt was claimed for printing. */
   readonly receipts: number;
-  /** How tickets were given back, oldest first. */
+  /** The refunds and cancellations of its tickets, oldest first. */
   readonly undone: readonly {
     readonly at: number;
     readonly slot: Slot;
@@ -132,7 +132,7 @@ export interface SaleView {
   readonly items: readonly {
     readonly event: string;
     readonly eventName: string;
-    /** The event does not take place. */
+    /** Set if the event was cancelled. */
     readonly cancelled?: true;
     readonly starts: string | null;
     readonly category: string;
@@ -142,7 +142,7 @@ export interface SaleView {
     readonly tickets: readonly number[];
     /** How often each ticket was claimed for printing. */
     readonly printed: readonly number[];
-    /** Whether each ticket was printed for certain. */
+    /** Whether each ticket is known to have been printed. */
     readonly confirmed: readonly boolean[];
     readonly states: readonly TicketState[];
   }[];
@@ -165,8 +165,8 @@ export interface KioskService {
   /** The currency of all amounts. */
   readonly currency: string;
   /**
-   * Carries out a request if the actor may make it. Never throws: a refusal is an answer. `exit` and `stop` are answered first. A clerk's
-   * change never times out: it resolves when its outcome is final.
+   * Executes a request if the actor is allowed to make it. It never throws: a refusal is a response. `exit` and `stop` respond before they
+   * take effect. A clerk's change never times out, and resolves only when its outcome is final.
    */
   handle(request: Request, actor: Actor, onProgress?: (progress: ProgressResponse) => void): Promise<Response>;
   view(): KioskView;

@@ -23,7 +23,7 @@ export interface SessionView {
 
 export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
 
-/** The answer to a PIN. */
+/** The result of checking a PIN. */
 export type SignIn =
   | { readonly ok: true }
   | {
@@ -35,7 +35,7 @@ export type SignIn =
       readonly waitMs?: number;
     };
 
-/** A manager's PIN, for a request that the clerk may not make alone. */
+/** A manager's PIN, which approves a request that the clerk has no permission for. */
 export interface Approval {
   readonly clerk: string;
   readonly pin: string;

@@ -12,11 +12,11 @@ export const settingsSchema = z.strictObject({
   theme: z.enum(['system', 'light', 'dark', 'contrast']),
   /** The screen is locked after this many minutes without input; 0 for never. */
   lockMinutes: z.int().min(0).max(MAX_LOCK_MINUTES),
-  /** A sale prints its tickets at once. Otherwise they are shown first. */
+  /** If true, a sale's tickets are printed immediately. Otherwise a preview is shown first. */
   printsAtOnce: z.boolean(),
-  /** Sounds say whether a sale or a scan was good. */
+  /** If true, a sound signals the success or failure of a sale or a scan. */
   sound: z.boolean(),
-  /** The event that this gate lets in; null for the events of today. */
+  /** The event that this gate admits, or null for all of today's events. */
   gate: nameIdSchema.nullable(),
 });
 export type Settings = z.infer<typeof settingsSchema>;

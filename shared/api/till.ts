@@ -4,14 +4,14 @@ import { MAX_ITEMS_PER_BUY } from '../constants';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 
-/** More than a buy may have, so that the screen can point out the mistake. */
+/** The largest quantity in a cart line. It exceeds the limit of a buy, so that the screen can point out the mistake. */
 const MAX_LINE = 999;
 
 const cartLineSchema = z.strictObject({
   event: nameIdSchema,
   category: nameIdSchema,
   n: z.int().min(1).max(MAX_LINE),
-  /** What the customer was told for one ticket, in cents. */
+  /** The price of one ticket that the customer was quoted, in cents. */
   price: centsSchema,
 });
 /** A number of tickets of one category. */
@@ -32,7 +32,7 @@ const pendingSaleSchema = z.strictObject({
   id: requestIdSchema,
   order: orderSchema,
 });
-/** A sale without an answer so far. Retries have the same request id. */
+/** A sale that has no response yet. Retries use the same request id. */
 export type PendingSale = Readonly<z.infer<typeof pendingSaleSchema>>;
 
 const tenderSchema = z.discriminatedUnion('kind', [

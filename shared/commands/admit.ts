@@ -6,9 +6,9 @@ import { codeSchema, commandFields, requestFields, saleIdSchema, saleSecretSchem
 import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';
 
 const op = z.literal('admit');
-/** undo: as if the last scan had let nobody in. */
+/** `undo` reverts the last scan, as if it had admitted nobody. */
 const actionSchema = z.enum(['in', 'out', 'undo']);
-/** A manager allows it: an old scan is undone, too. */
+/** Set if a manager has approved the request, which allows an old scan to be undone. */
 const manager = z.literal(true).optional();
 const gateSchema: z.ZodType<Gate> = z.union([nameIdSchema, z.strictObject({ from: z.int(), to: z.int() })]);
 const request = z.strictObject({
@@ -17,7 +17,7 @@ const request = z.strictObject({
   /** By default `in`. */
   action: actionSchema.optional(),
   manager,
-  /** The event that the gate lets in. By default those of today. */
+  /** The event that the gate admits. By default it admits all of today's events. */
   gate: nameIdSchema.optional(),
   ...requestFields,
 });
@@ -42,18 +42,18 @@ export interface AdmitResult extends Applied<'admit'> {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** The category whose tickets not everybody may use, for example Student; null for the full price. */
+  /** The ticket's category if the gate should check eligibility (for example, Student), or null for the full price. */
   readonly check: string | null;
   /** How many people are inside now. */
   readonly inside: number;
-  /** The ticket is from a reserve, and its sale is not in the log yet. So its category is unknown. */
+  /** The ticket was sold offline and its sale is not in the log yet, so its category is unknown. */
   readonly unreported?: true;
 }
 
 const FLAGS = ['--out', '--undo', '--manager'];
 const DONE: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
-/** Lets somebody in with a ticket, once. A later scan says when and where that was. Also lets people out, and undoes a scan. */
+/** Admits a ticket holder once; a later scan reports when and where that happened. It also checks people out and undoes scans. */
 export const admit = {
   op: 'admit',
   permission: (asked: AdmitRequest) => (asked.manager === true ? 'clerks' : 'admit'),

@@ -15,9 +15,9 @@ const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);
 const optionalFields = {
   /** By default exact cash, or free if the total is 0. */
   payment: paymentSchema.optional(),
-  /** The total that the customer was told. If it has changed, nothing is sold. */
+  /** The total in cents that the customer was quoted. If the price has changed, nothing is sold. */
   expects: centsSchema.optional(),
-  /** Sells tickets that were held for this customer. Those beyond the hold come from the pool. */
+  /** The hold to sell from. Tickets beyond those in the hold come from the pool. */
   hold: saleIdSchema.optional(),
 };
 
@@ -49,7 +49,7 @@ const command = z.strictObject({
   ...recallFields,
   items: z.array(itemSchema).min(1).max(MAX_ITEMS_PER_BUY),
   ...optionalFields,
-  /** Without it, no ticket code is valid. */
+  /** The secret for the ticket codes. If it is absent, no code of this sale is valid. */
   secret: saleSecretSchema.optional(),
   /** The shift whose drawer gets the money. */
   shift: shiftNumberSchema.optional(),
@@ -61,16 +61,16 @@ export type BuyCommand = z.infer<typeof command>;
 export interface BuyResult extends Applied<'buy'> {
   readonly sale: string;
   readonly items: readonly SoldItem[];
-  /** Cents. */
+  /** The total price in cents. */
   readonly total: number;
   readonly payment: Paid;
   /** The shift in which it was sold; null for none. */
   readonly shift: number | null;
-  /** Tickets left of the first item's event. */
+  /** How many tickets of the first item's event are left. */
   readonly remaining: number;
   /** The sale was voided since, so the tickets are no longer valid. */
   readonly voided?: true;
-  /** It was sold from this kiosk's reserve, and the log does not have it yet. `remaining` and `slot` are those of the reserve. */
+  /** The sale was made offline and is not in the log yet. `remaining` and `slot` then refer to this kiosk's reserve. */
   readonly unreported?: true;
 }
 export interface BuyResponse extends ResponseTo<BuyResult> {
@@ -173,7 +173,7 @@ function parsePayment(options: ReadonlyMap<string, string>, currency: string | n
   };
 }
 
-/** How it was paid; empty for exact cash. */
+/** Describes a payment for the end of a line of text. It is empty for exact cash. */
 export function paymentText({ kind, given, change, rounding }: Paid, total: number, currency: string): string {
   if (kind === 'card') return ' by card';
   if (kind === 'split') return ` (${plainMoney(given, currency)} in cash, ${plainMoney(total - given, currency)} by card)`;

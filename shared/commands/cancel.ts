@@ -26,7 +26,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
 /** Cancels a request: it never takes effect. If it has already, its tickets go back to the pool. */
 export const cancel = {
   op: 'cancel',
-  // Clerks cancel only open requests. A finished sale takes a refund, which the drawer's report shows.
+  // Clerks can cancel only pending requests. A completed sale needs a refund, which appears in the shift's report.
   permission: ({ target }: CancelRequest, who): Needed => {
     const open = who.openCommand(target);
     if (open === null) return 'operator';

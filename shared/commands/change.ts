@@ -32,7 +32,7 @@ const command = z.strictObject({
   ...commandFields,
   ...recallFields,
   change: changeSchema,
-  /** The leader's answer to a change that does not affect the members. Such a change is in a batch, not a configuration entry. */
+  /** The leader's verdict on a change that leaves the members as they are. Such a change is in a batch, not a configuration entry. */
   outcome: z.enum(['already', 'done', 'change_pending', 'unknown_kiosk', 'not_allowed', 'withdrawn', 'lent']).optional(),
 });
 

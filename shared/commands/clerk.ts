@@ -7,7 +7,7 @@ import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, NAME_LETTERS_MAX, notThat, one, ParseError, requestOptions, split, titled } from './parsing';
 import { quoted } from './typedText';
 
-/** @param pin the schema of a typed or a hashed PIN */
+/** Builds the schema of an action. `pin` is the schema of a plain PIN (in a request) or a hashed one (in the log). */
 const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
   z.discriminatedUnion('kind', [
     z.strictObject({

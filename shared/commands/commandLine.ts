@@ -39,7 +39,11 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
   }),
 );
 
-/** Parses a typed line; null for an empty one. @param currency of its amounts @throws CurrencyNeeded if it has any, and no currency is given */
+/**
+ * Parses a line of the command language, and returns null if it is empty.
+ * @param currency the site's currency, in which amounts are given, or null if it is not known yet
+ * @throws CurrencyNeeded if the line has an amount and `currency` is null
+ */
 export function parseLine(line: string, currency: string | null): ParsedLine | null {
   const [op, ...words] = line.split(/\s+/).filter(Boolean);
   if (op === undefined) return null;
@@ -54,7 +58,7 @@ export function parseLine(line: string, currency: string | null): ParsedLine | n
   }
 }
 
-/** The request id in a line that has another error. */
+/** Returns the value of `--id` in a line that failed to parse, if that value is valid. */
 function givenId(words: readonly string[]): string | undefined {
   const at = words.findIndex((word) => word === '--id' || word.startsWith('--id='));
   if (at === -1) return undefined;

@@ -7,7 +7,7 @@ const fields = {
   op: z.literal('confirm'),
   sale: saleIdSchema,
   ...paperFields,
-  /** No paper came out: the copy number that each ticket had, or the receipt. Its claim is taken back, unless a later one was made. */
+  /** Set if no paper came out. It lists the copy number of each claim to release. A claim stays if a later one has been made. */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
 const request = z.strictObject({ ...fields, ...requestFields }).refine(...namesItsPaper);
@@ -20,8 +20,8 @@ export interface ConfirmResult extends Applied<'confirm'> {
 }
 
 /**
- * Notes that tickets were printed, so that no other kiosk offers to print them; or that they were not, so that the next print is no copy.
- * Made by the print queue, not typed.
+ * Records that tickets were printed, so that no other kiosk offers to print them, or that they were not, so that the next print is not
+ * marked as a copy. Only the print queue issues this command.
  */
 export const confirm = {
   op: 'confirm',

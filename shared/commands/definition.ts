@@ -5,10 +5,12 @@ import type { Permission } from '../constants';
 import type { NotDone } from '../i18n/messages';
 import type { RequestId } from './fields';
 
-/** What a command at the window needs: a permission, any signed-in clerk, or the operator (a manager's PIN is not enough). */
+/**
+ * What a command from the window requires: a permission, any signed-in clerk, or the operator (for which a manager's PIN is not enough).
+ */
 export type Needed = Permission | 'clerk' | 'operator';
 
-/** The clerk at the window, with the open shift. */
+/** The clerk at the window, and that clerk's open shift. */
 export interface Who {
   readonly id: string;
   readonly shift: number | null;
@@ -17,8 +19,8 @@ export interface Who {
 }
 
 /**
- * A command of a clerk or operator. Each has its own file. Schemas, help, parser, permissions and the lines of `show` are all made from
- * the list in `index.ts`.
+ * Defines a command of a clerk or operator. The request schema, the help text, the parser and the permission check are all derived from the
+ * list of definitions in `index.ts`.
  */
 export interface Definition {
   readonly op: string;
@@ -28,24 +30,24 @@ export interface Definition {
   readonly help?: readonly { readonly use: string; readonly does: string }[];
   /** @throws ParseError */
   readonly parse?: (words: readonly string[], currency: string | null) => object;
-  /** The answer as text. */
+  /** Formats a successful response as the command-line client prints it. */
   readonly formatResponse: (response: never, currency: string) => string;
 }
 
 /** A command that is written to the log. `main/tickets/commands` applies it. */
 export interface LoggedDefinition extends Definition, EntryDefinition {}
 
-/** How the log has a command. One that kiosks give by themselves has no request, and only this part. */
+/** The part of a definition that concerns the log. Commands that kiosks issue automatically have only this part. */
 export interface EntryDefinition {
   readonly op: string;
   /** The command in the log. */
   readonly command: z.ZodObject;
   /**
-   * The version of commands that this command needs, because of its kind or a field that it has; by default the first one. Until the log
-   * has that version, the command is refused: an older program would not understand it.
+   * Returns the version of commands that this command needs; the default is 1. Until the log has reached that version, the command is
+   * refused, because an older program would not understand it.
    */
   readonly since?: (command: never) => number;
-  /** What did not happen if the command is refused. */
+  /** Selects the phrase for a refusal that says what did not happen, such as "nothing was sold". */
   readonly notDone: NotDone;
   /** What `show` and the screens have of the command and its result. */
   readonly logged: (command: never) => Partial<LoggedCommand>;
@@ -63,5 +65,5 @@ export interface Applied<Op extends string> {
   readonly duplicate?: true;
 }
 
-/** The answer to a request, made from the result in the log. */
+/** The response to a request, which is derived from the command's result. */
 export type ResponseTo<Result> = Omit<Result, 'duplicate'> & { readonly requestId: RequestId };

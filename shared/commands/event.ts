@@ -27,7 +27,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('open'), event: nameIdSchema }),
   /** Stops selling. Sold tickets stay valid. */
   z.strictObject({ kind: z.literal('close'), event: nameIdSchema }),
-  /** For good. Sold tickets are no longer valid, and `refunds` lists them. */
+  /** Cancels the event permanently. Sold tickets become invalid, and `refunds` lists them. */
   z.strictObject({ kind: z.literal('cancel'), event: nameIdSchema }),
   z.strictObject({
     kind: z.literal('change'),
@@ -37,7 +37,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     starts: changedTime,
     ends: changedTime,
     salesEnd: changedTime,
-    /** Not below a sold ticket number. */
+    /** It must not be lower than any ticket number that is sold. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
     keep: eventSchema.shape.keep,

@@ -29,25 +29,25 @@ export const commandFields = {
   kiosk: kioskIdSchema,
   /** Who made it; `operator` for the command-line client. */
   clerk: clerkSchema,
-  /** The last applied slot when it was first made. Retries keep it. */
+  /** The last applied slot when the request was first made. Retries keep it, so that very old requests can be recognized. */
   issued: slotSchema,
-  /** When it was made, in ms since 1970. Reports have the time of its entry. */
+  /** When the request was made, in ms since 1970 by that kiosk's clock. Reports use the time of the log entry instead. */
   at: z.int().min(0),
   /** The manager who approved it with a PIN. */
   approver: clerkIdSchema.optional(),
 };
 
-/** Id of a sale: the slot of its buy and the place in the batch, for example 12.1. */
+/** The id of a sale: the slot of its buy and its position in the batch, for example 12.1. */
 export const saleIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,15}$/, 'must be a sale as it was answered, for example 12.1');
 
 /** Tickets that are held for somebody. They have no numbers before they are sold. */
 export const holdSchema = z.strictObject({
-  /** Like that of a sale: where the log has it. */
+  /** The slot and position of the command that made the hold, as in a sale id. */
   id: saleIdSchema,
   n: z.int().min(1),
-  /** The name of whoever comes for them. */
+  /** The name of the customer who will collect them. */
   for: z.string().trim().min(1).max(HOLDER_LETTERS_MAX),
-  /** ISO 8601 with offset. Then the rest returns to the pool. */
+  /** When unsold tickets return to the pool, as ISO 8601 with offset. */
   until: z.iso.datetime({ offset: true }),
 });
 export type Hold = z.infer<typeof holdSchema>;
@@ -59,7 +59,7 @@ export const ticketsSchema = anyTicketsSchema.min(1);
 /** Tickets to print, or the receipt instead. */
 export const paperFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
 
-/** For `refine`: either tickets or the receipt. */
+/** Arguments for `refine`, which require either tickets or the receipt, but not both. */
 export const namesItsPaper = [
   ({ tickets, receipt }: { readonly tickets: readonly unknown[]; readonly receipt?: true | undefined }) =>
     (receipt === true) === (tickets.length === 0),
@@ -70,19 +70,19 @@ export const namesItsPaper = [
 export const shiftNumberSchema = z.int().min(1).max(0xffff_ffff);
 
 /**
- * A random number in a buy and in the codes of its tickets. A thief of a kiosk has the key that signs codes, but not the log of later
- * sales, and so can't forge their tickets.
+ * A random number in a buy and in the codes of its tickets. Somebody who steals a kiosk has the key that signs codes, but not the secrets
+ * of later sales, and so can't forge their tickets.
  */
 export const saleSecretSchema = z.int().min(1).max(0xffff_ffff);
 
 /** The text of a ticket's QR code. */
 export const codeSchema = z.string().trim().min(1).max(CODE_LETTERS_MAX);
 
-/** Id of a reserve: the slot of its `lend` and the place in the batch. */
+/** The id of a reserve: the slot of its `lend` and its position in the batch. */
 export const reserveIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,2}$/, 'must be a reserve as status lists it, for example 12.1');
 
 /** Fields of a command that may have to recall reserves. */
 export const recallFields = {
-  /** Reserves that an earlier try recalled in vain. This try does not wait for them. */
+  /** Reserves that an earlier attempt recalled without success. This attempt does not wait for them. */
   without: z.array(reserveIdSchema).optional(),
 };

@@ -6,7 +6,7 @@ import { commandFields, holdSchema, recallFields, requestFields, saleIdSchema } 
 import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
 import { quoted } from './typedText';
 
-/** A time of day at the site: the next one. */
+/** A time of day such as 18:30, which means its next occurrence in the site's time zone. */
 const CLOCK = /^([01]\d|2[0-3]):[0-5]\d$/;
 
 const op = z.literal('hold');
@@ -43,7 +43,7 @@ export interface HoldResult extends Applied<'hold'> {
   /** Its id, for example 12.1. */
   readonly hold: string;
   readonly event: string;
-  /** Number of tickets that are held, or that anybody can buy again. */
+  /** The number of tickets that were held or released. */
   readonly n: number;
   /** ISO 8601 with offset. */
   readonly until: string;

@@ -9,14 +9,14 @@ import { type Report, reportText } from './settle';
 const op = z.literal('import');
 /** `file` is a full path on the kiosk's machine. */
 const request = z.strictObject({ op, file: z.string().min(1).max(1_000), ...requestFields });
-/** One sale at a time. */
+/** Each command imports one sale. */
 const command = z.strictObject({ op, ...commandFields, sale: reserveSaleSchema });
 
 export type ImportRequest = z.infer<typeof request>;
 export type ImportCommand = z.infer<typeof command>;
 export interface ImportResult extends Applied<'import'>, Report {}
 
-/** Enters the sales in the ledger of a lost data folder. It frees nothing: the ledger may be an old copy. */
+/** Records the sales in the ledger of a lost data folder. It frees no numbers, because the ledger may be an old copy. */
 export const importLedger = {
   op: 'import',
   permission: 'kiosks',

@@ -6,9 +6,10 @@ import { cancel } from './cancel';
 import { change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
-import { exit, help, stop } from './control';
 import type { Definition, EntryDefinition } from './definition';
 import { event } from './event';
+import { exit } from './exit';
+import { help } from './help';
 import { hold } from './hold';
 import { importLedger } from './import';
 import { lend } from './lend';
@@ -21,6 +22,7 @@ import { settle } from './settle';
 import { shift } from './shift';
 import { show } from './show';
 import { status } from './status';
+import { stop } from './stop';
 import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
@@ -71,7 +73,7 @@ export type GoodResult = Parameters<KnownLogged['loggedResult']>[0];
 const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));
 
-/** Its functions only take values of the same `op`. The compiler can't check that, so callers write `as never`. */
+/** Returns a command's definition. Its functions accept only values with the same `op`, which the compiler can't check. */
 export function findDefinition(op: Known['op']): Definition {
   return byOp.get(op)!;
 }

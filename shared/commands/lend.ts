@@ -10,7 +10,7 @@ const command = z.strictObject({
   ...commandFields,
   incarnation: reserveSchema.shape.incarnation,
   certificate: reserveSchema.shape.certificate,
-  /** The kiosk's newest reserve; null for none. A late copy of the command names an older one, and lends nothing. */
+  /** The kiosk's newest reserve, or null. A delayed duplicate of the command names an older one, and so lends nothing. */
   after: reserveIdSchema.nullable(),
 });
 

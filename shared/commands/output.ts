@@ -6,7 +6,7 @@ import { type ShowResponse, show } from './show';
 /** Width of the column with `founding` or `kiosk 12`. */
 const WHO_WIDTH = 8;
 
-/** An answer as text, without a final newline. @param currency the site's */
+/** Formats a response as text without a final newline. `currency` is the site's currency. */
 export function formatResponse(response: Response, currency: string): string {
   if (response.ok && response.op === 'show') return [...showLines(response, currency)].join('\n');
   if (!response.ok)
@@ -55,7 +55,7 @@ export function entryLine(entry: LogEntryView, currency: string): string {
   }
 }
 
-/** @param width width of the first column */
+/** Formats a command and its outcome. The kiosk's name is padded to `width` characters. */
 function commandText(command: LoggedCommand, currency: string, width: number): string {
   const who = `kiosk ${command.kiosk}`.padEnd(width);
   const { result } = command;

@@ -10,9 +10,10 @@ import { numeral, quoted } from './typedText';
 export const CHANGING_OPTIONS = ['id', 'timeout', 'clerk'];
 export const NAME_LETTERS_MAX = 120;
 
-/** Says what is wrong with a typed line. `parseLine` catches it. */
+/** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
+/** Parses the options that all changing commands have. @throws ParseError */
 export function requestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
   const timeout = options.get('timeout');
@@ -27,7 +28,7 @@ export function requestOptions(options: ReadonlyMap<string, string>): { id?: str
   };
 }
 
-/** Separates options (`--id x` or `--id=x`) from other words. */
+/** Separates options (`--id x` or `--id=x`) from positional words. @throws ParseError for an unknown, repeated or empty option */
 export function split(words: readonly string[], known: readonly string[]): { positional: string[]; options: Map<string, string> } {
   const positional: string[] = [];
   const options = new Map<string, string>();
@@ -49,6 +50,7 @@ export function split(words: readonly string[], known: readonly string[]): { pos
   return { positional, options };
 }
 
+/** Parses an integer in [min, max]. `option` and `unit` appear in the error message. @throws ParseError */
 export function whole(text: string, option: string, min: number, max: number, unit = ''): number {
   const value = numeral(text);
   if (Number.isNaN(value) || value < min || value > max) {
@@ -76,10 +78,10 @@ export function holdId(text: string): string {
   return text;
 }
 
-/** The line has an amount, and its currency is not known yet. */
+/** Thrown if a line contains an amount while the site's currency is not known yet. */
 export class CurrencyNeeded extends Error {}
 
-/** Parses an amount. Returns cents. */
+/** Parses an amount of money and returns it in cents. @throws ParseError or CurrencyNeeded */
 export function money(text: string, what: string, currency: string | null): number {
   if (currency === null) throw new CurrencyNeeded();
   const amount = centsSchema.safeParse(parseMoney(text, currency));
@@ -88,7 +90,7 @@ export function money(text: string, what: string, currency: string | null): numb
   throw new ParseError(`${what} is an amount up to ${most}, for example ${example}, not ${quoted(text)}`);
 }
 
-/** What can be typed alone. */
+/** The kinds of payment that take no amount. */
 const PAYMENTS = ['cash', 'card', 'free'] as const;
 
 /** Parses a kind of payment, or `cash=10,card` for a part in cash. */
@@ -100,7 +102,7 @@ export function typedPayment(text: string, currency: string | null): Payment {
   return { kind };
 }
 
-/** The text after an option such as `--reason`, which takes the rest of the line. */
+/** Splits off an option such as `--reason`, whose value is the rest of the line. @throws ParseError */
 export function freeText(
   words: readonly string[],
   option: string,
@@ -118,7 +120,7 @@ export function freeText(
   return { before: words.slice(0, at), text };
 }
 
-/** The only word besides the options. @param otherwise the error message */
+/** Returns the only positional word. @throws ParseError with the message `otherwise` if there is none, or more than one */
 export function one(positional: readonly string[], otherwise: string): string {
   const [word, ...more] = positional;
   if (word === undefined) throw new ParseError(otherwise);
@@ -132,13 +134,13 @@ export function ticketCode(positional: readonly string[], op: string): string {
   return text;
 }
 
-/** The event of a gate. */
+/** Parses `--event`, which selects the event that a gate admits. */
 export function gateOption(options: ReadonlyMap<string, string>): { gate?: string } {
   const event = options.get('event');
   return event === undefined ? {} : { gate: name(event, 'event') };
 }
 
-/** Makes a name of an id: `first-night` becomes "First night". */
+/** Derives a display name from an id: `first-night` becomes "First night". */
 export function titled(id: string): string {
   const words = id.replace(/[._-]+/g, ' ').trim();
   return words.charAt(0).toUpperCase() + words.slice(1);
@@ -154,7 +156,7 @@ export function offline<Op extends string>(op: Op, words: readonly string[]): { 
   return { op };
 }
 
-/** @param command for error messages */
+/** Parses a kiosk id and an optional host:port. `command` appears in error messages. @throws ParseError */
 export function kioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, where, ...more] = positional;
   if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);

@@ -17,8 +17,8 @@ export interface PrintResult extends Applied<'print'> {
 export type PrintAnswer = ResponseTo<PrintResult>;
 
 /**
- * Claims tickets for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, later ones are for
- * copies. Made by the print queue, not typed.
+ * Claims tickets or a receipt for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, and later
+ * ones are for copies. Only the print queue issues this command.
  */
 export const print = {
   op: 'print',

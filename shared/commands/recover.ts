@@ -9,12 +9,12 @@ const request = z.strictObject({
   op: z.literal('recover'),
   /** The site's id, as a confirmation. */
   site: nameIdSchema,
-  /** Up to which number other kiosks may have sold each event, in the order of selling; 0 if no such ticket was seen. */
+  /** For each event, the last number in selling order that other kiosks may have sold; 0 if no such ticket was seen. */
   heldBack: z
     .array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) }))
     .max(200)
     .optional(),
-  /** This kiosk knows all sales. */
+  /** The operator confirms that this kiosk knows all sales. */
   nothingSince: z.literal(true).optional(),
 });
 

@@ -22,9 +22,9 @@ export interface DueRefund {
 export interface RefundsResponse {
   readonly ok: true;
   readonly op: 'refunds';
-  /** The oldest ones. */
+  /** The oldest sales that are still to be refunded. The list may be truncated. */
   readonly due: readonly DueRefund[];
-  /** Sums over all of them. */
+  /** This field and the following ones are totals over all such sales, whether or not they are listed. */
   readonly sales: number;
   readonly tickets: number;
   readonly total: number;

@@ -18,7 +18,7 @@ export interface ReprintResponse {
   readonly op: 'reprint';
   readonly requestId: RequestId;
   readonly sale: string;
-  /** 0 is the original, n is COPY n. Higher if another kiosk prints them first. */
+  /** For each ticket, 0 means the original and n means COPY n. The printed number is higher if another kiosk claims it first. */
   readonly copies: readonly number[];
 }
 

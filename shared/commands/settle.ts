@@ -15,7 +15,7 @@ const command = z.strictObject({
   reserve: reserveIdSchema,
   incarnation: incarnationSchema,
   sales: z.array(reserveSaleSchema).max(REPORTED_MAX),
-  /** The reserve has no other unreported sales, so its other numbers are free again. */
+  /** True in the reserve's last report, after which its remaining numbers are freed. */
   last: z.boolean(),
 });
 
@@ -24,14 +24,14 @@ export type SettleCommand = z.infer<typeof command>;
 /** A sale from a reserve that has entered the log. */
 export interface ReportedSale {
   readonly sale: string;
-  /** The request as the client made it. */
+  /** The id of the client's original request. */
   readonly requestId: RequestId;
   readonly items: readonly SoldItem[];
   /** Cents. */
   readonly total: number;
 }
 
-/** The sales that were new to the log, and what had happened since they were made. */
+/** The sales that were new to the log, and notes on what has changed since they were made. */
 export interface Report {
   readonly sales: readonly ReportedSale[];
   readonly notes: readonly Note[];
@@ -41,7 +41,7 @@ export interface SettleResult extends Applied<'settle'>, Report {
   readonly freed: readonly Numbers[];
 }
 
-/** A kiosk reports the sales from a reserve that it has closed, and gives back the rest. It is never refused. */
+/** Reports the offline sales of a closed reserve, and returns its unsold numbers. It is never refused. */
 export const settle = {
   op: 'settle',
   notDone: 'changed',

@@ -33,7 +33,7 @@ export interface ShiftResult extends Applied<'shift'> {
   readonly shift: number;
   /** Cash that should be in the drawer now. */
   readonly expected: number;
-  /** close: the result. */
+  /** The cash count, if the shift was closed. */
   readonly closed?: Counted;
 }
 export type ShiftResponse = ResponseTo<ShiftResult>;

@@ -15,7 +15,7 @@ const request = z.strictObject({
   event: nameIdSchema.optional(),
   from: slotSchema.optional(),
   last: z.int().min(1).max(SHOW_ENTRIES_MAX).optional(),
-  /** By default a majority confirms that the answer is current. `false` is for the next pages of such an answer. */
+  /** By default, a majority confirms that the response is up to date. The client sets `false` when it fetches further pages. */
   confirm: z.literal(false).optional(),
 });
 
@@ -24,7 +24,7 @@ export interface ShowResponse {
   readonly ok: true;
   readonly op: 'show';
   readonly confirmed: boolean;
-  /** If unconfirmed: time since this kiosk was last known to be current. */
+  /** If the response is unconfirmed, how long ago this kiosk was last known to be up to date. */
   readonly ageSeconds?: number;
   readonly state: {
     readonly events: readonly EventState[];
@@ -32,7 +32,7 @@ export interface ShowResponse {
     readonly leader: KioskId | null;
     readonly applied: Slot;
     readonly hash: string;
-    /** Who holds which numbers, and what is wrong with reserves or their sales, as sentences. Both are absent if empty. */
+    /** The reserves, and messages about problems with them or their sales. Each field is absent if it would be empty. */
     readonly reserves?: readonly ReserveView[];
     readonly alarms?: readonly string[];
   };
@@ -60,7 +60,7 @@ export const show = {
       ...(last === undefined ? {} : { last: whole(last, '--last', 1, SHOW_ENTRIES_MAX) }),
     };
   },
-  /** Only the first line. `showLines` adds the entries. */
+  /** Formats only the first line. `showLines` adds the log entries. */
   formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowResponse): string {
     const pools = events
       .map(

@@ -9,7 +9,7 @@ import { quoted } from './typedText';
 
 const request = z.strictObject({
   op: z.literal('status'),
-  /** The client repeats the request. The kiosk ignores this. */
+  /** Makes the client repeat the request. The kiosk ignores it. */
   watch: z.literal(true).optional(),
 });
 
@@ -40,7 +40,7 @@ export interface StatusResponse {
   readonly lost: readonly KioskId[];
   /** What the operator should correct, as sentences. */
   readonly warnings: readonly string[];
-  /** Who holds which numbers, as far as the log is known here; absent for nobody. */
+  /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
   /** Absent if this kiosk has never asked for a reserve. */
   readonly reserve?: OwnReserve;

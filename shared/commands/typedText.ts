@@ -1,6 +1,6 @@
 /** Longest typed text that a message quotes. */
 const QUOTED_MAX = 60;
-/** A longer word is no misspelt command. */
+/** A word longer than this is not treated as a misspelled command. */
 const SLIP_LETTERS_MAX = 20;
 const LONG_WORD_LETTERS = 6;
 

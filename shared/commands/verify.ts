@@ -16,7 +16,7 @@ export interface VerifyResponse {
   readonly number: number;
   /** As in the answer to `admit`. */
   readonly check: string | null;
-  /** signature: the sale is not in this kiosk's log yet, so only the signature was checked. */
+  /** `signature` means that the sale is not in this kiosk's log yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';
   /** As in the answer to `admit`. */
   readonly unreported?: true;

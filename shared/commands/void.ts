@@ -15,17 +15,17 @@ const fields = {
   op: z.literal('void'),
   sale: saleIdSchema,
   reason: z.string().max(MAX_REASON_LETTERS).optional(),
-  /** A manager allows it: used tickets are refunded, too. */
+  /** Set if a manager has approved the request, which allows used tickets to be refunded. */
   manager: z.literal(true).optional(),
-  /** The clerk takes back an own sale of the last minute. That needs no manager. */
+  /** Set if clerks undo their own sale within a minute, which needs no manager. */
   undo: z.literal(true).optional(),
-  /** What the clerk was told to give back. If it has changed, nothing is refunded. */
+  /** The refund in cents that the clerk was shown. If it has changed, nothing is refunded. */
   expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
 };
 const request = z.strictObject({
   ...fields,
   ...requestFields,
-  /** By default all that are left. The event may be left out if only one ticket of the sale has this number. */
+  /** The tickets to refund; by default, all valid ones. The event may be omitted if only one ticket of the sale has that number. */
   tickets: z
     .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
     .min(1)
@@ -46,9 +46,9 @@ export interface VoidResult extends Applied<'void'> {
   readonly sale: string;
   /** The refunded tickets. */
   readonly items: readonly SoldItem[];
-  /** Those of them that were used. Their places stay taken; all others are back in the pool. */
+  /** The refunded tickets that had been used. Their numbers stay out of sale, while all others return to the pool. */
   readonly used: readonly SoldItem[];
-  /** What they had cost, in cents. */
+  /** The original price of the refunded tickets, in cents. */
   readonly total: number;
   /** What the customer gets back. */
   readonly refund: Takings;

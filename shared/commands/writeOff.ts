@@ -10,7 +10,7 @@ import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from '
 const fields = {
   op: z.literal('write-off'),
   reserve: reserveIdSchema,
-  /** For each event, the highest number that the kiosk has sold; 0 for none. A thief may sell all of them. */
+  /** For each event, the highest number that the kiosk has sold (0 for none), or `stolen` if a thief may sell any of them. */
   soldUpTo: z.union([
     z.array(z.strictObject({ event: nameIdSchema, upTo: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_RESERVE),
     z.literal('stolen'),
@@ -25,7 +25,7 @@ export type WriteOffCommand = z.infer<typeof command>;
 export interface WriteOffResult extends Applied<'write-off'> {
   readonly reserve: string;
   readonly freed: readonly Numbers[];
-  /** They stay out of sale. */
+  /** The numbers that stay out of sale. */
   readonly heldBack: readonly Numbers[];
 }
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
 import { nameIdSchema } from './site';
 
-/** Gives commands with the local client: the owner of the process, who may do everything and needs neither PIN nor shift. */
+/** The clerk name of the command-line client's user, who owns the process, may do everything, and needs neither a PIN nor a shift. */
 export const OPERATOR = 'operator';
 
 /** Most clerks of a site, including former ones. */
@@ -13,7 +13,7 @@ export const clerkNameSchema = z.string().trim().min(1).max(60);
 export const permissionsSchema = z.array(z.enum(PERMISSIONS)).max(PERMISSIONS.length);
 export const clerkIdSchema = nameIdSchema.refine((id) => id !== OPERATOR, `${OPERATOR} is whoever owns the kiosk's process, and no clerk`);
 
-/** A PIN in the log: hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
+/** A PIN as it is stored in the log, hashed with scrypt. The PIN itself never leaves the kiosk where it is typed. */
 export const pinHashSchema = z.strictObject({
   /** log2 of scrypt's cost. */
   cost: z.int().min(10).max(20),

@@ -1,6 +1,6 @@
 const MS_PER_DAY = 86_400_000;
 
-/** Formatters are slow to create, and a season has many hours. */
+/** A cache of formatters by time zone, because they are slow to create. */
 const clocks = new Map<string, Intl.DateTimeFormat>();
 
 function zoneFormat(timeZone: string): Intl.DateTimeFormat {
@@ -20,17 +20,14 @@ function zoneFormat(timeZone: string): Intl.DateTimeFormat {
   return clock;
 }
 
-/** The local time of a moment in a time zone, written as if it were UTC. */
+/** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function wallClock(at: number, timeZone: string): number {
   const parts = zoneFormat(timeZone).formatToParts(at);
   const part = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((one) => one.type === type)?.value);
   return Date.UTC(part('year'), part('month') - 1, part('day'), part('hour'), part('minute'), part('second'));
 }
 
-/**
- * The moment (ms since 1970) of a local time, which is written as if it were UTC. If the clocks skip that time, the result is equally
- * long after the skip.
- */
+/** The inverse of `wallClock`. A time that is skipped by a clock change is moved forward by the length of the gap. */
 function wallTimeToEpoch(wall: number, timeZone: string): number {
   const guess = (at: number) => wall - (wallClock(at, timeZone) - at);
   // The first guess may use the offset from the other side of a clock change. The second one is right.
@@ -45,7 +42,7 @@ export interface Day {
   readonly to: number;
 }
 
-/** @param midnight local time, written as if it were UTC */
+/** Returns the day that begins at `midnight`, a wall-clock time as in `wallClock`. */
 function dayFrom(midnight: number, timeZone: string): Day {
   return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }

@@ -14,21 +14,21 @@ export interface EventTimes {
   readonly salesEnd?: string | undefined;
 }
 
-/** Where an event is in its life. upcoming: it is not on sale, and the doors are closed. */
+/** The phase of an event. It is `upcoming` while it is not on sale and its doors have not opened. */
 export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
-/** @param time ISO 8601 @returns ms since 1970 */
+/** Converts an ISO 8601 time to ms since 1970. */
 export function parseTime(time: string): number {
   return Date.parse(time);
 }
 
-/** ms since 1970; null for an event without a date, which never ends. */
+/** Returns when an event ends, in ms since 1970, or null if it has no date. */
 export function eventEnd({ starts, ends }: EventTimes): number | null {
   if (ends !== undefined) return Date.parse(ends);
   return starts === undefined ? null : Date.parse(starts) + LASTS_MS;
 }
 
-/** When its sales end by themselves, in ms since 1970; null for never. */
+/** Returns when an event's sales end automatically, in ms since 1970, or null if they never do. */
 export function salesEndTime(event: EventTimes): number | null {
   return event.salesEnd === undefined ? eventEnd(event) : Date.parse(event.salesEnd);
 }
@@ -38,13 +38,13 @@ export function doorsOpenTime({ starts }: EventTimes): number | null {
   return starts === undefined ? null : parseTime(starts) - DOORS_MS;
 }
 
-/** @param now ms since 1970 */
+/** Reports whether an event is over at `now`, which is in ms since 1970. */
 export function isOver(event: EventTimes, now: number): boolean {
   const end = eventEnd(event);
   return end !== null && now >= end;
 }
 
-/** @param now ms since 1970 */
+/** Returns the phase of an event at `now`, which is in ms since 1970. */
 export function eventPhase(event: EventTimes & { readonly open: boolean; readonly cancelled?: boolean }, now: number): Phase {
   const doors = doorsOpenTime(event) ?? Number.POSITIVE_INFINITY;
   if (event.cancelled) return 'cancelled';
@@ -54,7 +54,7 @@ export function eventPhase(event: EventTimes & { readonly open: boolean; readonl
   return event.open ? 'on_sale' : 'upcoming';
 }
 
-/** By date: the next event first, then those without a date, then those that are over, the last one first. @param now ms since 1970 */
+/** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
 export function byDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
   const place = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
   const start = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');

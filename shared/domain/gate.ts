@@ -3,13 +3,12 @@ import { doorsOpenTime, type EventTimes, isOver, parseTime } from './eventTimes'
 
 // No schemas here: a starting page loads this file.
 
-/** Whose tickets a gate lets in: those of one event, by its id, or of a day's events. */
+/** What a gate admits: the event with this id, or all events of a day. */
 export type Gate = string | Day;
 
 /**
- * Whether an event takes place on this day. Its doors may open on it before midnight, and it may have begun the day before.
- * Without a start it takes place every day until it ends.
- * @param now ms since 1970
+ * Reports whether an event takes place on a day. That includes an event whose doors open before midnight, and one that began the day before
+ * and is still running. An event without a start time takes place every day until it ends. `now` is in ms since 1970.
  */
 export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
   const doors = doorsOpenTime(event);

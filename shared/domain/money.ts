@@ -1,4 +1,4 @@
-/** Cash goes into the drawer. Cards are paid at a terminal that this app does not know. split: a part in cash, the rest by card. */
+/** The kinds of payment. Card payments use a separate terminal. `split` is partly cash and partly card. */
 export const PAYMENT_KINDS = ['cash', 'card', 'free', 'split'] as const;
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
 
@@ -11,7 +11,7 @@ const PLACES: Readonly<Record<string, number>> = {
   ...Object.fromEntries('BHD IQD JOD KWD LYD OMR TND'.split(' ').map((code) => [code, 3])),
 };
 
-/** The code for no currency, while a site has none yet. */
+/** The ISO 4217 code for "no currency", which is used until the site is bootstrapped. */
 export const NO_CURRENCY = 'XXX';
 
 function decimalPlaces(currency: string): number {
@@ -45,7 +45,7 @@ const SMALLEST_COINS: Readonly<Record<string, number>> = {
   ZAR: 10,
 };
 
-/** An amount as it can be paid in cash: 12.53 francs are 12.55. */
+/** Rounds an amount to the currency's smallest coin. For example, 12.53 francs become 12.55. */
 export function inCoins(cents: number, currency: string): number {
   const coin = SMALLEST_COINS[currency] ?? 1;
   return Math.round(cents / coin) * coin;
@@ -62,7 +62,7 @@ export function plainMoney(cents: number, currency: string): string {
   return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }
 
-/** Reads an amount such as 12, 12.5 or 12,50. Null if it is none, or has more decimal places than the currency. */
+/** Parses an amount such as 12, 12.5 or 12,50 into cents. Returns null if it is invalid or has too many decimal places. */
 export function parseMoney(text: string, currency: string): number | null {
   const [, whole, part = ''] = /^\s*(\d{1,10})(?:[.,](\d+))?\s*$/.exec(text) ?? [];
   if (whole === undefined || part.length > decimalPlaces(currency)) return null;

@@ -11,7 +11,7 @@ export const paymentSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('cash'), given: centsSchema.optional() }),
   z.strictObject({ kind: z.literal('card') }),
   z.strictObject({ kind: z.literal('free') }),
-  /** So much in cash, and the rest by card. */
+  /** The given amount is paid in cash, and the rest by card. */
   z.strictObject({ kind: z.literal('split'), cash: centsSchema.min(1) }),
 ]);
 export type Payment = z.infer<typeof paymentSchema>;
@@ -19,10 +19,10 @@ export type Payment = z.infer<typeof paymentSchema>;
 /** How a sale was paid. Amounts are in cents. */
 export interface Paid {
   readonly kind: PaymentKind;
-  /** In cash, also if the rest was paid by card; else by card. */
+  /** The cash that the customer handed over. For a card payment, it is the amount charged. */
   readonly given: number;
   /** Cash returned from the drawer. */
   readonly change: number;
-  /** What the customer paid more than the total, because small coins don't exist. Negative if it was less. */
+  /** How much more than the total the customer paid because of cash rounding. It is negative if they paid less. */
   readonly rounding: number;
 }

@@ -29,14 +29,14 @@ export const reserveSchema = z.strictObject({
       first: numberSchema,
       /** The numbers that are not reported as sold, ascending. */
       tickets: z.array(numberSchema),
-      /** After a recovery: numbers that the lost part of the log may have taken back and sold. They are never freed. */
+      /** Numbers that may have been taken back and sold in a part of the log that a recovery lost. They are never freed. */
       unsure: z.array(numberSchema),
     }),
   ),
 });
 export type Reserve = z.infer<typeof reserveSchema>;
 
-/** What was printed of a sale. Tickets are in the order of its items. */
+/** The print claims and confirmations of a sale. Tickets are in the order of its items. */
 const marksSchema = z.strictObject({
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
@@ -44,14 +44,14 @@ const marksSchema = z.strictObject({
 });
 export type Marks = z.infer<typeof marksSchema>;
 
-/** A sale that a kiosk made alone, from its reserve. */
+/** A sale that a kiosk made offline, from its reserve. */
 export const reserveSaleSchema = z.strictObject({
-  /** Its final name. The first sale of reserve 12.3 is 12.3001. */
+  /** The sale's id, which is derived from the reserve's id. For example, the first sale of reserve 12.3 is 12.3001. */
   sale: saleIdSchema,
   requestId: requestIdSchema,
   kiosk: kioskIdSchema,
   clerk: commandFields.clerk,
-  /** ms since 1970, as far as that kiosk knew. */
+  /** The time of the sale in ms since 1970, by that kiosk's best estimate. */
   at: commandFields.at,
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
@@ -70,7 +70,7 @@ export const reserveSaleSchema = z.strictObject({
     .min(1)
     .max(MAX_ITEMS_PER_BUY),
   marks: marksSchema,
-  /** The request had left the kiosk without an answer, and that try was given up. The report cancels it if it was chosen. */
+  /** Set if the request had already been sent when the kiosk went offline. If that attempt was chosen, the report cancels it. */
   gaveUp: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
@@ -80,14 +80,14 @@ export function askedItems({ items }: ReserveSale): { event: string; category: s
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
 }
 
-/** The ledger has what a kiosk did with its reserves. Records are only appended, and kept all season. */
+/** A record of the ledger, in which a kiosk writes what it does with its reserves. Records are only appended and never deleted. */
 export const ledgerRecordSchema = z.discriminatedUnion('t', [
   /** Written before the first `lend`, so that a kiosk with a reserve always has a ledger. `uid` is the site's. */
   z.strictObject({ t: z.literal('begun'), uid: z.string() }),
-  /** All is settled, and there is nothing to borrow. The kiosk sells nothing alone before it has written `begun` again. */
+  /** Everything is settled and there is nothing to borrow. The kiosk does not sell offline until it has written `begun` again. */
   z.strictObject({ t: z.literal('ended') }),
   z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema }),
-  /** A print claim with its answer (`copies`), or a confirmation; and the sale's marks after it. */
+  /** A print claim with its result (`copies`), or a confirmation. `marks` is the sale's state afterwards. */
   z.strictObject({
     t: z.literal('page'),
     requestId: requestIdSchema,
@@ -95,7 +95,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
     copies: z.array(z.int().min(0)).optional(),
     marks: marksSchema,
   }),
-  /** This reserve sells and prints nothing more. */
+  /** This reserve can no longer be used to sell or print. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
   /** Records may be missing before this one. Every reserve that is not closed is lost: the kiosk neither sells nor frees its numbers. */
   z.strictObject({ t: z.literal('lost') }),
@@ -107,25 +107,25 @@ export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
 /** What a starting kiosk finds of its ledger. */
 export interface FoundLedger {
   readonly records: readonly LedgerRecord[];
-  /** What the counter outside the data folder says; null if there is none. */
+  /** The value of the counter outside the data folder, or null if there is none. */
   readonly counted: number | null;
   /** False if the data folder is a copy. */
   readonly original: boolean;
-  /** True if the journal's own counter outside the data folder confirms that the journal lacks nothing. */
+  /** True if the high-water mark confirms that the journal is complete. */
   readonly journalIsCurrent: boolean;
 }
 
 /** Why a ledger may lack sales, and what the kiosk loses by that. */
 export interface LedgerFault {
-  /** The end of a sentence about the ledger. */
+  /** A phrase that completes the sentence "the ledger ...". */
   readonly reason: string;
-  /** reserve: the kiosk appends a `lost` record and keeps its vote. folder: it sets all its data aside. */
+  /** With `reserve`, the kiosk appends a `lost` record and keeps its vote. With `folder`, it quarantines all of its data. */
   readonly loses: 'reserve' | 'folder';
 }
 
 /** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
 export function ledgerFault({ records, counted, original, journalIsCurrent }: FoundLedger): LedgerFault | null {
-  // This proves that the folder has lost data, and outweighs the journal's counter, which is not synced.
+  // This proves that the folder has lost data. It takes precedence over the journal's high-water mark, which is not synced.
   if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
   if (records.length === 0) return null;
   const loses = journalIsCurrent ? 'reserve' : 'folder';
@@ -136,20 +136,20 @@ export function ledgerFault({ records, counted, original, journalIsCurrent }: Fo
 
 const sale = saleIdSchema;
 
-/** What happened between a sale from a reserve and its report. `reserveWords.ts` has a sentence for each kind. */
+/** A conflict or change that was found when an offline sale was reported. `describeNote` makes a message of it. */
 export const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
-  /** The same request made another sale. replaced: that one was this kiosk's unanswered try, and is cancelled now. */
+  /** The same request also made another sale. `replaced` means that the other was this kiosk's abandoned attempt, and is now cancelled. */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
   z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed']), sale }),
-  /** event_lost: a recovery lost the event, so the sale can't be entered. */
+  /** `event_lost` means that a recovery has lost the event, so the sale can't be recorded. */
   z.strictObject({ kind: z.enum(['event_cancelled', 'event_lost']), sale, event: nameIdSchema }),
 ]);
 export type Note = z.infer<typeof noteSchema>;
 
 /** The reserves in the head of a snapshot. */
 export const reservesSchema = z.strictObject({
-  /** All that are not settled, oldest first. */
+  /** All reserves that are not settled, oldest first. */
   all: z.array(reserveSchema),
   /** Each kiosk's newest reserve, settled or not. A kiosk that is being removed gets none before `leavingUntil`, by the log's time. */
   borrowers: z.array(z.strictObject({ kiosk: kioskIdSchema, newest: reserveIdSchema, leavingUntil: z.int().min(0) })),
@@ -170,16 +170,16 @@ export interface ReserveView {
   readonly kiosk: KioskId;
   /** ms since 1970. */
   readonly since: number;
-  /** lost: its kiosk was removed or has lost its data. It stays lent until it is written off. */
+  /** A reserve is `lost` if its kiosk was removed or has lost its data. Its numbers stay lent until it is written off. */
   readonly state: Reserve['state'] | 'lost';
   readonly items: readonly Numbers[];
 }
 
 /** What a kiosk knows of its own reserve. */
 export interface OwnReserve {
-  /** It reaches no leader, and sells from its reserve. */
+  /** True if the kiosk can't reach a leader and sells from its reserve. */
   readonly alone: boolean;
-  /** What it can still sell alone. An event that is sold out here has 0; one without a reserve is absent. */
+  /** How many tickets of each event it can still sell offline. An event without a reserve is absent. */
   readonly left: readonly { readonly event: string; readonly n: number }[];
   /** Its sales that the log does not have yet, oldest first. */
   readonly unreported: readonly string[];

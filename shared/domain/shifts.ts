@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../ballot';
 
-/** The rows of a shift's report. Tickets that were paid in parts are in the first one. */
+/** The rows of a shift's report. The tickets of a split payment are counted under `cash`. */
 export const SHIFT_KINDS = ['cash', 'card', 'free'] as const;
 export type SumsByKind = Readonly<Record<(typeof SHIFT_KINDS)[number], Sums>>;
 
@@ -13,13 +13,13 @@ export interface Sums {
 
 /** What happened in a shift. Amounts are in cents. */
 export interface ShiftTotals {
-  /** Without rounding. */
+  /** The sales of this shift, before cash rounding. */
   readonly sold: SumsByKind;
   /** Refunds in this shift, also for sales of other shifts. */
   readonly back: SumsByKind;
   readonly cashIn: number;
   readonly cashOut: number;
-  /** What rounding cash brought to the drawer; negative if it took from it. */
+  /** The net amount that cash rounding added to the drawer. It may be negative. */
   readonly rounding: number;
 }
 
@@ -37,7 +37,7 @@ export interface ShiftView {
   /** Cash that should be in the drawer. */
   readonly expected: number;
   readonly closed: {
-    /** Number of the Z report. The whole site counts them without gaps. */
+    /** The number of the Z report. These numbers are consecutive across the whole site. */
     readonly z: number;
     readonly at: number;
     readonly slot: Slot;

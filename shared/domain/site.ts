@@ -23,7 +23,7 @@ export const eventSchema = z.strictObject({
   starts: z.iso.datetime({ offset: true }).optional(),
   /** By default three hours after the start. */
   ends: z.iso.datetime({ offset: true }).optional(),
-  /** The last minute of selling. By default when the event is over; without a date, sales never end by themselves. */
+  /** When sales end. By default this is when the event is over; without a date, they never end automatically. */
   salesEnd: z.iso.datetime({ offset: true }).optional(),
   /** People may leave and come back. */
   reentry: z.boolean().optional(),
@@ -69,7 +69,7 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-/** What all kiosks of a site have in common. The founding entry of the log has it. */
+/** The settings that all kiosks of a site share. They are stored in the first entry of the log. */
 export const localitySchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
   timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
@@ -84,7 +84,7 @@ export function pickLocality({ currency, timeZone, place }: Locality): Locality 
 export const siteSchema = z
   .strictObject({
     site: siteIdSchema,
-    /** Random. It tells sites with the same name apart. */
+    /** A random id that distinguishes sites with the same name. */
     uid: z.string().regex(/^[a-z0-9]{8,64}$/, 'must be 8 to 64 of a-z 0-9'),
     ...localitySchema.shape,
     /** A demo site: each window begins with a signed-in clerk and an open shift. */
@@ -106,7 +106,7 @@ export const siteSchema = z
         context.addIssue({ code: 'custom', path: ['events', index, 'categories'], message: `a category of ${event.id} appears twice` });
       }
     });
-    // The founding entry has all events, and must fit into one message.
+    // The first entry of the log has all events, and must fit into one message.
     const bytes = new TextEncoder().encode(JSON.stringify(site.events)).length;
     if (bytes > PAGE_BYTES) {
       context.addIssue({
@@ -121,7 +121,7 @@ export const siteSchema = z
       }
     }
   });
-/** The kiosks that sell from one pool. `members`, `events`, and the locality only count at the founding. */
+/** The site file, which lists the kiosks that sell from one pool. `members`, `events` and the locality are used only for bootstrap. */
 export type SiteFile = z.infer<typeof siteSchema>;
 
 export type SiteResult = { ok: true; site: SiteFile } | { ok: false; message: string };

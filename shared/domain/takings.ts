@@ -2,7 +2,7 @@
 import { inCoins, type PaymentKind } from './money';
 import type { Paid } from './payment';
 
-/** Money that goes into the drawer and comes by card, in cents. `rounding` is part of `cash`. */
+/** Amounts taken in cash and by card, in cents. `cash` includes `rounding`. */
 export interface Takings {
   readonly cash: number;
   readonly card: number;
@@ -16,13 +16,16 @@ export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, to
   return { cash, card: 0, rounding: cash - total };
 }
 
-/** What is given back when the tickets left of a sale cost `after` instead of `before`. All refunds together give back what was taken. */
+/**
+ * Computes the refund in cents when the price of a sale's valid tickets falls from `before` to `after`. It is a difference of takings, so
+ * that all refunds of a sale add up to exactly what was paid, despite rounding.
+ */
 export function computeRefund(paid: Pick<Paid, 'kind' | 'given'>, before: number, after: number, currency: string): Takings {
   const [had, keeps] = [computeTakings(paid, before, currency), computeTakings(paid, after, currency)];
   return { cash: had.cash - keeps.cash, card: had.card - keeps.card, rounding: had.rounding - keeps.rounding };
 }
 
-/** @param given the customer's cash */
+/** Computes the change and rounding of a payment. `given` is the cash that the customer handed over; amounts are in cents. */
 export function computePaid(kind: PaymentKind, given: number, total: number, currency: string): Paid {
   const { cash, card, rounding } = computeTakings({ kind, given }, total, currency);
   return { kind, given: kind === 'card' ? card : given, change: kind === 'cash' ? given - cash : 0, rounding };
