@@ -39,7 +39,7 @@ function resume(cluster: Cluster): void {
 async function requestsInLog(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
-  const withdrawn = commands.flatMap(({ op, target }) => (op === 'cancel' ? [target] : []));
+  const withdrawn = commands.flatMap((command) => (command.op === 'cancel' ? [command.target] : []));
   return new Set(commands.map(({ requestId }) => requestId).filter((id) => !withdrawn.includes(id))).size;
 }
 

@@ -116,7 +116,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     expect(new Set(numbers).size).toBe(numbers.length);
     for (const { state, log } of await Promise.all([1, 2, 3].map((kiosk) => wholeLog(cluster, kiosk)))) {
       expect(state.events).toMatchObject([{ sold: numbers.length, remaining: 1000 - numbers.length }]);
-      const reported = log.flatMap(({ commands }) => commands.flatMap((command) => command.result.sales ?? []));
+      const reported = log.flatMap(({ commands }) => commands.flatMap(({ result }) => ('sales' in result ? result.sales : [])));
       expect(reported).toMatchObject(
         here.slice(1).map((shown) => ({ sale: shown.sale, total: shown.total, items: [{ tickets: shown.tickets }] })),
       );

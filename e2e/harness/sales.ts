@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView } from '../../shared/api/log';
 import type { DiskSite } from './diskSite';
 
 /** Enough for an election on a busy machine. */
@@ -69,11 +69,13 @@ export async function checkBooks(at: DiskSite, kiosks: readonly number[]): Promi
   expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
   const logs = await Promise.all(kiosks.map((kiosk) => at.log(kiosk)));
   for (const [index, log] of logs.entries()) {
-    const sales = log.flatMap(({ commands }) => commands).filter(({ op, result }) => op === 'buy' && result.ok && !result.duplicate);
+    const sales = log
+      .flatMap(({ commands }) => commands)
+      .flatMap(({ op, requestId, result }) => (op === 'buy' && result.ok && !result.duplicate ? [{ requestId, result }] : []));
     const kept = new Map(sales.map(({ requestId, result }) => [requestId, result.tickets]));
     const lost = [...at.sold].filter(([id, tickets]) => String(kept.get(id)) !== String(tickets));
     expect(lost, `lost at kiosk ${kiosks[index]}`).toEqual([]);
-    const numbers = sales.flatMap(({ result }) => result.tickets!);
+    const numbers = sales.flatMap(({ result }) => result.tickets);
     expect(new Set(numbers).size).toBe(numbers.length);
     expect(numbers.length).toBe(shows[index]!.state.events[0]!.sold);
     expect(log.map(withoutBallot)).toEqual(logs[0]!.map(withoutBallot));

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView } from '../../shared/api/log';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { Cluster } from '../harness/cluster';
 import { runProgram } from '../harness/process';

@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { StatusResponse } from '../../shared/commands/status';
 import type { Connections } from '../harness/connections';
 import { ENDLESS } from './clients';
 import type { Kiosks } from './kiosks';
+import type { LogEntryView } from './logJson';
 import type { Dump } from './logs';
 import type { Operator } from './operator';
 import { now } from './recorder';

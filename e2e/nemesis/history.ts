@@ -1,4 +1,4 @@
-import type { AppliedReason, EventState, LocalReason, LogEntryView, Reason, Response } from '../../shared/api/responses';
+import type { AppliedReason, EventState, LocalReason, Reason, Response } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
@@ -7,6 +7,7 @@ import type { RequestId } from '../../shared/commands/fields';
 import type { PrintAnswer } from '../../shared/commands/print';
 import type { ShowResponse } from '../../shared/commands/show';
 import type { VoidResponse } from '../../shared/commands/void';
+import type { LogEntryView } from './logJson';
 
 /**
  * What the clients saw: who sent what to which kiosk, when, and the answer. One process records it with one monotonic clock, so the order

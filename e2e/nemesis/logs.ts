@@ -1,7 +1,7 @@
-import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { canonicalJson } from '../../shared/hash';
 import type { Findings } from './findings';
+import type { LogEntryView, LoggedCommand } from './logJson';
 
 /** The whole log of one kiosk, read at one time. */
 export interface Dump {

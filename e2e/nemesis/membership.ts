@@ -1,7 +1,7 @@
 import { ALPHA } from '../../main/paxos';
-import type { LogEntryView } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Findings } from './findings';
+import type { LogEntryView } from './logJson';
 
 /** Each configuration in the log must be the previous one plus its change, and must come after the previous one was in force. */
 export function checkMembership(entries: readonly LogEntryView[], findings: Findings): void {

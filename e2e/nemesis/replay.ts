@@ -1,7 +1,8 @@
-import type { AppliedReason, LoggedCommand, SoldItem } from '../../shared/api/responses';
+import type { AppliedReason, SoldItem } from '../../shared/api/responses';
 import type { RequestId } from '../../shared/commands/fields';
 import { canonicalJson } from '../../shared/hash';
 import type { Code, Findings } from './findings';
+import type { LoggedCommand } from './logJson';
 import type { Placed, Timeline } from './logs';
 import { type EventPlan, Pools } from './pools';
 
@@ -38,7 +39,7 @@ type Expected =
   /** Any of these results is valid. */
   | { readonly ok: false; readonly reasons: readonly AppliedReason[] };
 
-type Contents = Partial<Pick<LoggedCommand, 'items' | 'target' | 'sale' | 'change'>> & Pick<LoggedCommand, 'op'>;
+type Contents = Pick<LoggedCommand, 'op' | 'target' | 'sale' | 'change'> & { readonly items?: readonly Omit<SoldItem, 'tickets'>[] };
 
 const NO_LONGER_LIVE: readonly AppliedReason[] = ['already_void', 'cancelled', 'unknown_sale'];
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import type { CommandResult, LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import type { CommandResult } from '../../shared/api/responses';
 import { ballotSchema, type Slot, slotSchema } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -174,12 +175,12 @@ export class History {
   }
 }
 
-/** Everything in a command that names tickets of an event. */
-function itemsIn({
-  items = [],
-  result: { sales = [], lent = [], freed = [] },
-}: LogEntryView['commands'][number]): readonly { readonly event: string }[] {
-  return [...items, ...sales.flatMap((sale) => sale.items), ...lent, ...freed];
+/** Returns the items that a command bought, or that it lent to or got back from a reserve. */
+function itemsIn(command: LoggedCommand): readonly { readonly event: string }[] {
+  const { op, result } = command;
+  if (op === 'buy') return command.items;
+  if ('lent' in result) return result.lent;
+  return [...('sales' in result ? result.sales.flatMap(({ items }) => items) : []), ...('freed' in result ? result.freed : [])];
 }
 
 const entrySchema = z.strictObject({

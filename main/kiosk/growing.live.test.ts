@@ -85,8 +85,9 @@ it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and l
     const kept = new Map(
       log
         .flatMap(({ commands }) => commands)
-        .filter(({ op, result }) => op === 'buy' && result.ok && !result.duplicate)
-        .map(({ requestId, result }) => [requestId, result.tickets!]),
+        .flatMap(({ op, requestId, result }) =>
+          op === 'buy' && result.ok && !result.duplicate ? [[requestId, result.tickets] as const] : [],
+        ),
     );
     expect([...sold].filter(([id, tickets]) => String(kept.get(id)) !== String(tickets))).toEqual([]);
     const numbers = [...kept.values()].flat();

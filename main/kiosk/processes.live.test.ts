@@ -344,7 +344,9 @@ describe('a power cut', () => {
         .slice(0, count)
         .map((line) => JSON.parse(line) as BuyResponse);
       const show = JSON.parse(await readFile(path.join(work, 'show'), 'utf8')) as ShowResponse;
-      const kept = new Map(show.log.flatMap(({ commands }) => commands).map((command) => [command.requestId, command.result.tickets]));
+      const kept = new Map(
+        show.log.flatMap(({ commands }) => commands).map(({ requestId, result }) => [requestId, 'tickets' in result && result.tickets]),
+      );
       expect(count).toBeGreaterThanOrEqual(60);
       for (const ack of acks) expect(kept.get(ack.requestId), ack.requestId).toEqual(ack.tickets);
     } finally {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import type { CommandResult, LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView } from '../../shared/api/log';
+import type { CommandResult } from '../../shared/api/responses';
 import { ballotSchema, type Slot } from '../../shared/ballot';
 import { entryLine } from '../../shared/commands/output';
 import { heldIn } from '../../shared/domain/holds';

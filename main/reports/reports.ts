@@ -59,7 +59,7 @@ export class Reports {
         return {
           slot,
           kind,
-          change: command?.change ?? null,
+          change: command?.op === 'change' ? command.change : null,
           members: members.map(({ kiosk }) => kiosk),
           generation,
           clerk: command?.clerk ?? null,

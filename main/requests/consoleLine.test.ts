@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
-import type { LogEntryView, Response } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import { formatResponse } from '../../shared/commands/output';
 import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../shared/commands/show';
 import { runLine } from './consoleLine';

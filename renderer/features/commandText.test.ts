@@ -1,10 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { LoggedAction, LoggedCommand } from '../../shared/api/responses';
+import type { CommandView, ResultView } from '../../shared/api/log';
 import { setLanguage } from '../messages';
-import { COMMAND_TEXTS } from './commandText';
+import { COMMAND_TEXTS, describeCommand, describeResult } from './commandText';
 
 const TERMS = { currency: 'EUR', timeZone: 'Europe/Berlin', events: [], clerks: [] };
-const LOGGED = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0, result: { ok: true } } satisfies Partial<LoggedCommand>;
+const LOGGED = { requestId: 'r1', kiosk: 1, clerk: 'ann', at: 0 };
+type LoggedAction = Extract<CommandView, { action: unknown }>['action'];
 const MADE: LoggedAction = {
   op: 'event',
   action: {
@@ -27,18 +28,30 @@ const ACTIONS: readonly LoggedAction[] = [
   { op: 'shift', action: { kind: 'close', shift: 7008, counted: 0 } },
   { op: 'hold', action: { kind: 'make', event: 'e7003', n: 7008, for: 'Smith', until: '2026-12-18T09:30:00Z' } },
 ];
-const FULL: LoggedCommand = {
+/** The fields of all commands and all results, each with a number of its own. */
+const FULL = {
   ...LOGGED,
-  op: 'buy',
   n: 7001,
   sale: '7002',
   event: 'e7003',
   number: 7004,
   target: 'r7005',
   reason: 'r7006',
+  reserve: '7011.1',
   change: 'add 7',
   items: [{ n: 7001, event: 'e7003', category: 'c7007' }],
-  result: { ok: true, sale: '7002', tickets: [7009], copies: [0, 1], hold: '7010.1' },
+};
+const FULL_RESULT = {
+  ok: true,
+  sale: '7002',
+  tickets: [7009],
+  copies: [0, 1],
+  hold: '7010.1',
+  payment: { kind: 'free' },
+  sales: [],
+  notes: [],
+  freed: [],
+  heldBack: [],
 };
 
 /** The numbers in a text, in ascending order: the languages may order them differently. */
@@ -78,7 +91,7 @@ describe('the words for a command in the log', () => {
   ] as const)('in %s', (language, action, words) => {
     setLanguage(language);
     // Intl puts a no-break space between the currency and the amount.
-    const asked = COMMAND_TEXTS[action.op].asked({ ...LOGGED, op: action.op, action: action as LoggedAction }, TERMS);
+    const asked = describeCommand({ ...LOGGED, op: action.op, action } as CommandView, TERMS);
     expect(asked.replaceAll(/[\u00a0\u202f]/g, ' ')).toBe(words);
   });
 
@@ -92,21 +105,20 @@ describe('the words for a command in the log', () => {
     [{ op: 'print', receipt: true, result: { ok: true, copies: [2] } }, 'COPY 2'],
     [{ op: 'confirm', result: { ok: true } }, 'done'],
   ] as const)('say what came of it: %o', (command, words) => {
-    expect(COMMAND_TEXTS[command.op].done({ ...LOGGED, ...command }, TERMS)).toBe(words);
+    expect(describeResult({ ...FULL, ...command } as CommandView, command.result, TERMS)).toBe(words);
   });
 
   it('name a receipt that did not come out', () => {
     const command = { ...LOGGED, op: 'confirm', sale: '7.1', n: 0, receipt: true, missing: true } as const;
-    expect(COMMAND_TEXTS.confirm.asked(command, TERMS)).toBe('Receipt of sale 7.1 not printed');
+    expect(describeCommand(command, TERMS)).toBe('Receipt of sale 7.1 not printed');
   });
 
-  it.each(Object.keys(COMMAND_TEXTS) as LoggedCommand['op'][])('of %s are translated, with the same values', (op) => {
+  it.each(Object.keys(COMMAND_TEXTS) as CommandView['op'][])('of %s are translated, with the same values', (op) => {
     const action = ACTIONS.find((other) => other.op === op);
-    const command: LoggedCommand = { ...FULL, op, ...(action === undefined ? {} : { action }) };
-    const { asked, done } = COMMAND_TEXTS[op];
+    const command = { ...FULL, op, action, ...(op === 'admit' && { change: 'in' }) } as CommandView;
     const [english, german] = (['en', 'de'] as const).map((language) => {
       setLanguage(language);
-      return [asked(command, TERMS), done(command, TERMS)];
+      return [describeCommand(command, TERMS), describeResult(command, FULL_RESULT as ResultView<typeof op>, TERMS)];
     });
     for (const [index, text] of english!.entries()) {
       expect(german![index]).not.toBe(text);

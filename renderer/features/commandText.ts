@@ -1,5 +1,9 @@
-import type { CommandView } from '../../shared/api/actions';
-import type { EventState, LoggedAction, LoggedCommand } from '../../shared/api/responses';
+import type { ClerkActionView, CommandView, ResultView } from '../../shared/api/log';
+import type { EventState } from '../../shared/api/responses';
+import type { EventAction } from '../../shared/commands/event';
+import type { HoldAction } from '../../shared/commands/hold';
+import type { Report } from '../../shared/commands/settle';
+import type { ShiftAction } from '../../shared/commands/shift';
 import type { Numbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';
@@ -16,76 +20,85 @@ export interface SiteTerms {
   readonly events: readonly EventState[];
 }
 
-/** How the log describes a command: the request, and its result unless it was refused. */
-interface CommandText {
-  readonly asked: (command: CommandView, terms: SiteTerms) => string;
-  readonly done: (logged: LoggedCommand, terms: SiteTerms) => string;
+type Op = CommandView['op'];
+
+/** How the a describes the log: the request, and its result if it succeeded. */
+interface CommandText<O extends Op> {
+  readonly asked: (command: CommandView<O>, terms: SiteTerms) => string;
+  readonly done: (result: ResultView<O>, terms: SiteTerms, command: CommandView<O>) => string;
 }
 
 const done = () => messages.commands.done;
 
 /** A new command needs an entry here, and its phrases in `log.ts` of each language in shared/i18n. */
-export const COMMAND_TEXTS: Readonly<Record<LoggedCommand['op'], CommandText>> = {
+export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    asked: ({ items = [] }, { events }) => messages.commands.buy(orderText(items, events)),
-    done: ({ result: { sale = '', tickets = [] } }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
+    asked: ({ items }, { events }) => messages.commands.buy(orderText(items, events)),
+    done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
   },
   cancel: {
-    asked: ({ target = '' }) => messages.commands.cancel(target),
-    done: ({ result: { sale, tickets = [] } }) => {
+    asked: ({ target }) => messages.commands.cancel(target),
+    done: ({ sale, tickets }) => {
       if (sale === undefined) return messages.commands.neverSold;
       return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(numbersText(tickets))}`);
     },
   },
   void: {
-    asked: ({ sale = '', n, reason }) =>
+    asked: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
-    done: ({ result: { tickets = [] } }) => messages.commands.refunded(numbersText(tickets)),
+    done: ({ tickets }) => messages.commands.refunded(numbersText(tickets)),
   },
   payment: {
-    asked: ({ sale = '' }) => messages.commands.correctPayment(sale),
-    done: ({ result: { payment } }) => messages.payment.kinds[payment?.kind ?? 'free'],
+    asked: ({ sale }) => messages.commands.correctPayment(sale),
+    done: ({ payment }) => messages.payment.kinds[payment.kind],
   },
   print: {
-    asked: ({ n = 0, sale = '', receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
+    asked: ({ n, sale, receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
     done: copiesText,
   },
   confirm: {
-    asked: ({ n = 0, sale = '', receipt, missing }) => {
+    asked: ({ n, sale, receipt, missing }) => {
       const what = receipt ? messages.print.receipt : messages.commands.tickets(n);
       return missing ? messages.commands.notPrinted(what, sale) : messages.commands.printed(what, sale);
     },
     done,
   },
   admit: {
-    asked: ({ change, number = 0, event = '', sale = '' }, terms) => {
-      const kind = messages.commands.scanKinds[change === 'out' || change === 'undo' ? change : 'in'];
-      return messages.commands.scan(kind, number, eventName(event, terms), sale);
-    },
+    asked: ({ change, number, event, sale }, terms) =>
+      messages.commands.scan(messages.commands.scanKinds[change], number, eventName(event, terms), sale),
     done,
   },
-  event: { asked: ({ action }, terms) => (action?.op === 'event' ? eventText(action.action, terms) : ''), done },
-  clerk: { asked: ({ action }) => (action?.op === 'clerk' ? clerkText(action.action) : ''), done },
-  shift: { asked: ({ action }, terms) => (action?.op === 'shift' ? shiftText(action.action, terms) : ''), done },
+  event: { asked: ({ action }, terms) => eventText(action.action, terms), done },
+  clerk: { asked: ({ action }) => clerkText(action.action), done },
+  shift: { asked: ({ action }, terms) => shiftText(action.action, terms), done },
   hold: {
-    asked: ({ action }, terms) => (action?.op === 'hold' ? holdText(action.action, terms) : ''),
-    done: ({ result: { hold = '' } }) => messages.commands.held(hold),
+    asked: ({ action }, terms) => holdText(action.action, terms),
+    done: ({ hold }) => messages.commands.held(hold),
   },
-  change: { asked: ({ change = '' }) => messages.log.change(change), done },
+  change: { asked: ({ change }) => messages.log.change(change), done },
   lend: {
     asked: () => messages.commands.lend,
-    done: ({ result: { reserve, lent = [] } }, terms) =>
+    done: ({ reserve, lent }, terms) =>
       reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, reserveText(lent, terms)),
   },
-  settle: { asked: ({ reserve = '' }) => messages.commands.settle(reserve), done: reportText },
+  settle: { asked: ({ reserve }) => messages.commands.settle(reserve), done: reportText },
   import: { asked: () => messages.commands.import, done: reportText },
   'write-off': {
-    asked: ({ reserve = '', change }) =>
-      change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
-    done: ({ result }, terms) => restText(result, terms) || done(),
+    asked: ({ reserve, change }) => (change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve)),
+    done: ({ freed, heldBack }, terms) => restText(freed, heldBack, terms) || done(),
   },
 };
+
+/** Describes what a command asked for. */
+export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteTerms): string {
+  return COMMAND_TEXTS[command.op].asked(command, terms);
+}
+
+/** Describes the result of a command that succeeded. */
+export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, terms: SiteTerms): string {
+  return COMMAND_TEXTS[command.op].done(result, terms, command);
+}
 
 export function eventName(id: string, { events }: SiteTerms): string {
   return events.find((event) => event.id === id)?.name ?? id;
@@ -102,23 +115,22 @@ function reserveText(items: readonly Numbers[], terms: SiteTerms): string {
 }
 
 /** Describes what became of the numbers that a reserve still had. */
-function restText({ freed = [], heldBack = [] }: LoggedCommand['result'], terms: SiteTerms): string {
+function restText(freed: readonly Numbers[], heldBack: readonly Numbers[], terms: SiteTerms): string {
   return join(
     freed.length > 0 && messages.commands.freed(reserveText(freed, terms)),
     heldBack.length > 0 && messages.commands.heldBack(reserveText(heldBack, terms)),
   );
 }
 
-function reportText({ result }: LoggedCommand, terms: SiteTerms): string {
-  const { sales = [], notes = [] } = result;
+function reportText({ sales, notes, freed = [] }: Report & { readonly freed?: readonly Numbers[] }, terms: SiteTerms): string {
   return join(
     sales.length === 1 ? messages.commands.saleReported(sales[0]!.sale) : messages.commands.salesReported(sales.length),
-    restText(result, terms),
+    restText(freed, [], terms),
     ...notes.map((note) => messages.formatMessage(describeNote(note))),
   );
 }
 
-function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string {
+function copiesText({ copies }: ResultView<'print'>, _: SiteTerms, { receipt }: CommandView<'print'>): string {
   const reprints = copies.filter((copy) => copy > 0).length;
   const originals = copies.length - reprints;
   if (receipt) return reprints === 0 ? messages.commands.original : messages.print.copy(copies[0] ?? 0);
@@ -126,7 +138,7 @@ function copiesText({ receipt, result: { copies = [] } }: LoggedCommand): string
   return originals === 0 ? messages.commands.copies : messages.commands.originalsAndCopies(originals, reprints);
 }
 
-function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], terms: SiteTerms): string {
+function eventText(action: EventAction, terms: SiteTerms): string {
   const texts = messages.commands;
   const event = eventName(action.kind === 'create' ? action.event.id : action.event, terms);
   const date = (time: string | null) => (time === null ? null : formatFullDate(time, terms.timeZone));
@@ -163,18 +175,18 @@ function eventText(action: Extract<LoggedAction, { op: 'event' }>['action'], ter
   }
 }
 
-function clerkText({ kind, target, name, permissions, active, newPin }: Extract<LoggedAction, { op: 'clerk' }>['action']): string {
+function clerkText({ kind, target, name, permissions, active, newPin }: ClerkActionView): string {
   const texts = messages.commands;
   const details = join(
     name !== undefined && texts.name(name),
     permissions !== undefined && texts.permissions(permissions.map((permission) => messages.clerks.permissions[permission]).join(', ')),
-    newPin === true && texts.newPin,
+    newPin && texts.newPin,
     active !== undefined && texts.active(active),
   );
   return kind === 'add' ? texts.clerkAdded(target, details) : texts.clerkChanged(target, details);
 }
 
-function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { currency }: SiteTerms): string {
+function shiftText(action: ShiftAction, { currency }: SiteTerms): string {
   switch (action.kind) {
     case 'open':
       return messages.commands.shiftOpened(formatMoney(action.float, currency));
@@ -187,7 +199,7 @@ function shiftText(action: Extract<LoggedAction, { op: 'shift' }>['action'], { c
   }
 }
 
-function holdText(action: Extract<LoggedAction, { op: 'hold' }>['action'], terms: SiteTerms): string {
+function holdText(action: HoldAction, terms: SiteTerms): string {
   if (action.kind === 'release') return messages.commands.release(action.hold);
   const what = `${messages.commands.tickets(action.n)}, ${eventName(action.event, terms)}`;
   return messages.commands.hold(what, action.for, formatFullDate(action.until, terms.timeZone));

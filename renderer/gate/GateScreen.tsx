@@ -157,7 +157,7 @@ export function GateScreen({ view }: { view: KioskView }) {
 
 /** Scans whose outcome came, or will come, after the next guest's scan. */
 function DelayedScans() {
-  const scans = useUnwatchedActions().filter(({ command }) => command.op === 'admit');
+  const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;
   return (
     <>

@@ -1,7 +1,7 @@
 import { Layers, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { LogEntryView, LoggedCommand } from '../../shared/api/responses';
-import { COMMAND_TEXTS, eventName, type SiteTerms } from '../features/commandText';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import { describeCommand, describeResult, eventName, type SiteTerms } from '../features/commandText';
 import { isAlarm } from '../features/notes';
 import { findName } from '../features/orderText';
 import { messages } from '../messages';
@@ -70,8 +70,8 @@ export function FoldRow({ from, to }: { from: number; to: number }) {
 }
 
 export function PrintButton({ command: { op, result }, onPrint }: { command: LoggedCommand; onPrint: (sale: string) => void }) {
+  if (op !== 'buy' || !result.ok) return null;
   const { sale } = result;
-  if (op !== 'buy' || !result.ok || sale === undefined) return null;
   return (
     <Button className="log-button" aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
       <Printer aria-hidden="true" />
@@ -81,6 +81,7 @@ export function PrintButton({ command: { op, result }, onPrint }: { command: Log
 
 function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }): ReactNode {
   const members = (entry.members ?? []).join(' ');
+  const [first] = entry.commands;
   switch (entry.kind) {
     case 'no-op':
       return <EntryLabel quiet>{messages.log.noOp}</EntryLabel>;
@@ -91,7 +92,7 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }):
     case 'configuration':
       return (
         <EntryLabel>
-          {messages.log.configuration(messages.log.change(entry.commands[0]?.change ?? ''), members, entry.inForce ?? 0)}
+          {messages.log.configuration(messages.log.change(first?.op === 'change' ? first.change : ''), members, entry.inForce ?? 0)}
         </EntryLabel>
       );
     case 'recovery':
@@ -99,11 +100,7 @@ function EntryText({ entry, terms }: { entry: LogEntryView; terms: SiteTerms }):
     case 'version':
       return <EntryLabel quiet>{messages.log.version(entry.version ?? 0)}</EntryLabel>;
     case 'batch':
-      return entry.commands[0] === undefined ? (
-        <EntryLabel quiet>{messages.log.time}</EntryLabel>
-      ) : (
-        <CommandText command={entry.commands[0]} terms={terms} />
-      );
+      return first === undefined ? <EntryLabel quiet>{messages.log.time}</EntryLabel> : <CommandText command={first} terms={terms} />;
   }
 }
 
@@ -118,19 +115,16 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 /** The command and its result, as in `show`. */
 export function CommandText({ command, terms }: { command: LoggedCommand; terms: SiteTerms }) {
   const { op, result } = command;
-  const { asked, done } = COMMAND_TEXTS[op];
   return (
     <span className="log-command" data-op={op}>
       {result.duplicate === true && <span className="quiet">({messages.log.duplicate}) </span>}
-      <strong>{asked(command, terms)}</strong>
+      <strong>{describeCommand(command, terms)}</strong>
       <span className="quiet"> → </span>
-      {result.reason === 'lent' ? (
+      {!result.ok && result.reason === 'lent' ? (
         <span className="quiet">{messages.log.reasons.lent}</span>
       ) : (
-        <span className={result.ok && !result.notes?.some(isAlarm) ? 'log-good' : 'log-bad'}>
-          {result.ok
-            ? done(command, terms)
-            : messages.log.refused(result.reason === undefined ? messages.log.notDone : messages.log.reasons[result.reason])}
+        <span className={result.ok && !('notes' in result && result.notes.some(isAlarm)) ? 'log-good' : 'log-bad'}>
+          {result.ok ? describeResult(command, result, terms) : messages.log.refused(messages.log.reasons[result.reason])}
         </span>
       )}
     </span>

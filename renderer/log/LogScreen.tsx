@@ -1,7 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { CircleAlert } from 'lucide-react';
 import { useRef, useState } from 'react';
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import { messages } from '../messages';

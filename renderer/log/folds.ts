@@ -1,4 +1,4 @@
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import type { LogWindow } from './logWindow';
 import type { Range } from './useLogFilter';

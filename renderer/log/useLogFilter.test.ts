@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { afterRange, concerns, nextRange, type Range, type Scan, startScan } from './useLogFilter';
 
 /** Odd slots sell match, even ones final. Slot 1 founds the site with both. */
@@ -16,9 +16,13 @@ function entry(slot: number): LogEntryView {
         { id: 'final', capacity: 9 },
       ],
     };
-  const event = slot % 2 === 1 ? 'match' : 'final';
-  const command = { requestId: `r${slot}`, kiosk: 1, op: 'buy' as const, n: 1, event, clerk: 'operator', at: 0, result: { ok: true } };
-  return { ...base, kind: 'batch', commands: [command] };
+  return { ...base, kind: 'batch', commands: [buy(slot % 2 === 1 ? 'match' : 'final')] };
+}
+
+function buy(...events: string[]): LoggedCommand {
+  const items = events.map((event) => ({ event, category: 'adult', n: 1 }));
+  const result = { ok: false, reason: 'sold_out' } as const;
+  return { requestId: 'r', kiosk: 1, op: 'buy', n: items.length, event: events[0]!, items, clerk: 'operator', at: 0, result };
 }
 
 function entries({ from, to }: Range): LogEntryView[] {
@@ -75,11 +79,7 @@ describe('the log filtered by event', () => {
   });
 
   it('finds an event in any line of a buy', () => {
-    const items = [
-      { event: 'match', category: 'adult', n: 1 },
-      { event: 'final', category: 'adult', n: 1 },
-    ];
-    const cart: LogEntryView = { ...entry(3), commands: [{ ...entry(3).commands[0]!, items }] };
+    const cart: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
     expect(concerns(cart, 'final')).toBe(true);
     expect(concerns(entry(3), 'final')).toBe(false);
   });
@@ -91,7 +91,7 @@ describe('the log filtered by event', () => {
       slot: 9,
       ballot: '1.0.1',
       kind: 'batch',
-      commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', items: sold } }],
+      commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', tickets: [4], items: sold, total: 0 } }],
     };
     expect(concerns(undone, 'final')).toBe(true);
     expect(concerns(undone, 'match')).toBe(false);

@@ -1,6 +1,6 @@
 import { skipToken, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { LogEntryView } from '../../shared/api/responses';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { call } from '../api/call';
 
@@ -52,11 +52,18 @@ export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryV
 /** Whether an entry is about this event. */
 export function concerns(entry: LogEntryView, event: string): boolean {
   if (entry.events?.some(({ id }) => id === event)) return true;
-  const named = (items: readonly { readonly event: string }[] = []) => items.some((item) => item.event === event);
-  return entry.commands.some(({ event: own, items, result }) => {
-    const reported = result.sales?.flatMap((sale) => sale.items);
-    return own === event || [items, result.items, result.lent, result.freed, result.heldBack, reported].some(named);
-  });
+  return entry.commands.some((command) => namedEvents(command).some((named) => named.event === event));
+}
+
+/** Returns the parts of a command and its result that name an event. */
+function namedEvents(command: LoggedCommand): readonly { readonly event: string }[] {
+  const { op, result } = command;
+  if (op === 'buy') return command.items;
+  if (op === 'admit' || op === 'event') return [command];
+  if ('items' in result) return result.items;
+  if ('lent' in result) return result.lent;
+  if ('heldBack' in result) return [...result.freed, ...result.heldBack];
+  return [...('sales' in result ? result.sales.flatMap(({ items }) => items) : []), ...('freed' in result ? result.freed : [])];
 }
 
 /** Most entries per request. */

@@ -3,7 +3,7 @@ import { type ReactNode, useRef } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { KioskView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
-import { COMMAND_TEXTS } from '../features/commandText';
+import { describeCommand } from '../features/commandText';
 import { isOffline } from '../features/offline';
 import { findName, saleText } from '../features/orderText';
 import { UnprintedRow } from '../features/UnprintedRow';
@@ -89,7 +89,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
     <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
       <div className="open-text">
         <strong>
-          {messages.actions.states[state]} · {COMMAND_TEXTS[command.op].asked(command, { ...view.site, events: view.events, clerks })}
+          {messages.actions.states[state]} · {describeCommand(command, { ...view.site, events: view.events, clerks })}
         </strong>
         <span>
           {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : outcomeText(action, view.site.currency)}

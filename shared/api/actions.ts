@@ -1,10 +1,8 @@
-import type { LoggedCommand, ProgressResponse, Response } from './responses';
+import type { CommandView } from './log';
+import type { ProgressResponse, Response } from './responses';
 
 /** An action counts as delayed if the clerk has not seen its outcome after this time. */
 export const DELAYED_MS = 2_000;
-
-/** A command without its result, and without secrets. */
-export type CommandView = Omit<LoggedCommand, 'result'>;
 
 /** A change that a clerk has made in the window, and whose outcome that clerk has not seen yet. */
 export interface ActionView {

@@ -1,14 +1,23 @@
 import type { KioskId, Slot } from '../ballot';
-import type { Command, GoodResult, OkResponse } from '../commands';
-import type { EventAction } from '../commands/event';
+import type { Command, OkResponse } from '../commands';
+import type { AdmitResult } from '../commands/admit';
+import type { BuyResult } from '../commands/buy';
+import type { CancelResult } from '../commands/cancel';
+import type { ClerkResult } from '../commands/clerk';
+import type { ConfirmResult } from '../commands/confirm';
+import type { Applied } from '../commands/definition';
+import type { EventResult } from '../commands/event';
 import type { Hold, RequestId } from '../commands/fields';
-import type { HoldAction } from '../commands/hold';
-import type { HeldBack } from '../commands/recover';
-import type { ReportedSale } from '../commands/settle';
-import type { ShiftAction } from '../commands/shift';
+import type { HoldResult } from '../commands/hold';
+import type { ImportResult } from '../commands/import';
+import type { LendResult } from '../commands/lend';
+import type { PaymentResult } from '../commands/payment';
+import type { PrintResult } from '../commands/print';
+import type { SettleResult } from '../commands/settle';
+import type { ShiftResult } from '../commands/shift';
+import type { VoidResult } from '../commands/void';
+import type { WriteOffResult } from '../commands/writeOff';
 import type { Permission } from '../constants';
-import type { Paid } from '../domain/payment';
-import type { Note, Numbers } from '../domain/reserves';
 import type { CategorySpec, EventSpec } from '../domain/site';
 import type { LocalizedMessage } from '../i18n/messages';
 
@@ -94,7 +103,22 @@ export interface Counted {
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
-  | GoodResult
+  | AdmitResult
+  | BuyResult
+  | CancelResult
+  | Applied<'change'>
+  | ClerkResult
+  | ConfirmResult
+  | EventResult
+  | HoldResult
+  | ImportResult
+  | LendResult
+  | PaymentResult
+  | PrintResult
+  | SettleResult
+  | ShiftResult
+  | VoidResult
+  | WriteOffResult
   | {
       readonly ok: false;
       readonly op: Command['op'];
@@ -148,99 +172,6 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly heldBack?: number;
   /** Set if the highest free number is sold first, which a recovery causes. */
   readonly downward?: boolean;
-}
-
-/** A change of events, clerks, shifts or holds, without secrets. */
-export type LoggedAction =
-  | { readonly op: 'event'; readonly action: EventAction }
-  | {
-      readonly op: 'clerk';
-      readonly action: {
-        readonly kind: 'add' | 'change';
-        readonly target: string;
-        readonly name?: string | undefined;
-        readonly permissions?: readonly Permission[] | undefined;
-        readonly active?: boolean | undefined;
-        readonly newPin: boolean;
-      };
-    }
-  | { readonly op: 'shift'; readonly action: ShiftAction }
-  | { readonly op: 'hold'; readonly action: HoldAction };
-
-export interface LoggedCommand {
-  readonly requestId: RequestId;
-  readonly kiosk: KioskId;
-  readonly op: Command['op'];
-  /** cancel: the cancelled request. */
-  readonly target?: RequestId;
-  /** void, print and confirm: the sale. */
-  readonly sale?: string;
-  /** print: the receipt, no tickets. */
-  readonly receipt?: true;
-  /** confirm: no paper came out. */
-  readonly missing?: true;
-  /** void: the clerk's reason. */
-  readonly reason?: string;
-  /** buy: total number of tickets, and the event of the first item. */
-  readonly n?: number;
-  readonly event?: string;
-  readonly items?: readonly { readonly event: string; readonly category: string; readonly n: number }[];
-  /** What was asked for, in words, if no other field has it: for example `add 4` or `close match`. */
-  readonly change?: string;
-  /** event, clerk, shift and hold: the same as data, for a screen in any language. */
-  readonly action?: LoggedAction;
-  /** settle and write-off. */
-  readonly reserve?: string;
-  /** admit: the ticket. */
-  readonly number?: number;
-  readonly clerk: string;
-  /** The manager who approved it with a PIN. */
-  readonly approver?: string;
-  readonly at: number;
-  readonly result: {
-    readonly ok: boolean;
-    readonly sale?: string;
-    readonly tickets?: readonly number[];
-    readonly items?: readonly SoldItem[];
-    readonly total?: number;
-    readonly payment?: Paid;
-    readonly shift?: number | null;
-    readonly hold?: string;
-    /** lend: the new reserve and its numbers. */
-    readonly reserve?: string;
-    readonly lent?: readonly Numbers[];
-    /** settle and import. */
-    readonly sales?: readonly ReportedSale[];
-    readonly notes?: readonly Note[];
-    /** settle and write-off: numbers that are on sale again, or stay out of sale. */
-    readonly freed?: readonly Numbers[];
-    readonly heldBack?: readonly Numbers[];
-    /** shift: the result of closing it. */
-    readonly closed?: Counted;
-    /** admit, already_used: the first admission. */
-    readonly first?: Admission;
-    /** print: 0 is the original, n is COPY n. */
-    readonly copies?: readonly number[];
-    readonly reason?: AppliedReason;
-    readonly duplicate?: true;
-  };
-}
-
-/** A committed entry, as `show` returns it. */
-export interface LogEntryView {
-  readonly slot: Slot;
-  readonly ballot: string;
-  readonly kind: 'founding' | 'batch' | 'configuration' | 'recovery' | 'version' | 'no-op';
-  readonly commands: readonly LoggedCommand[];
-  readonly members?: readonly KioskId[];
-  readonly events?: readonly { readonly id: string; readonly capacity: number }[];
-  readonly generation?: number;
-  /** recovery: tickets up to these numbers, in the order of selling, are not sold again. */
-  readonly heldBack?: HeldBack;
-  /** version: the version of commands that may follow. */
-  readonly version?: number;
-  /** configuration: the first slot that its members decide. */
-  readonly inForce?: Slot;
 }
 
 export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' | 'removed' | 'faulty';

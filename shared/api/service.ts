@@ -3,9 +3,10 @@ import type { Command } from '../commands';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
+import type { LogEntryView } from './log';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
-import type { EventState, LogEntryView, ProgressResponse, Response, Role, SoldItem } from './responses';
+import type { EventState, ProgressResponse, Response, Role, SoldItem } from './responses';
 import type { Approval, SessionView } from './session';
 
 /** Whether a kiosk can sell. While it is `starting`, it does not know yet which peers it can reach. */

@@ -81,10 +81,6 @@ export const admit = {
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported }: ResponseTo<AdmitResult>) =>
     `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${inside} inside (${requestId})`,
-  logged: ({ action, sale, event, number }: AdmitCommand) => ({ sale, event, number, change: action }),
-  loggedResult: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
-  askedText: ({ change, number, event, sale }) => `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change ?? ''}`}`,
-  doneText: () => 'ok',
 } as const satisfies LoggedDefinition;
 
 export function checkText(check: string | null): string {

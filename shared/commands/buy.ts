@@ -109,22 +109,6 @@ export const buy = {
     const sold = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
     return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
-  logged: ({ items }: BuyCommand) => ({ n: items.reduce((sum, item) => sum + item.n, 0), event: items[0]!.event, items }),
-  loggedResult: ({ sale, items, total, payment, shift }: BuyResult) => ({
-    sale,
-    tickets: items.flatMap(({ tickets }) => tickets),
-    items,
-    total,
-    payment,
-    shift,
-  }),
-  askedText: ({ items = [] }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
-  /** Each event counts its own tickets, so with several events each one is named. */
-  doneText({ result: { sale, tickets = [], items = [] } }): string {
-    const events = new Set(items.map(({ event }) => event));
-    if (events.size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
-    return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;
-  },
 } as const satisfies LoggedDefinition;
 
 function parseItem([count, what, ...more]: readonly string[], index: number): BuyRequest['items'][number] {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { SoldItem } from '../api/responses';
-import { backText, formatTickets } from '../i18n/ticketText';
+import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, Needed, ResponseTo } from './definition';
 import { commandFields, type RequestId, requestFields, requestIdSchema } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
@@ -57,12 +57,4 @@ export const cancel = {
     sale === null
       ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
       : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
-  logged: ({ target }: CancelCommand) => ({ target }),
-  loggedResult: ({ sale, items }: CancelResult) => ({
-    ...(sale === null ? {} : { sale }),
-    tickets: items.flatMap(({ tickets }) => tickets),
-    items,
-  }),
-  askedText: ({ target }) => `cancel ${target}`,
-  doneText: ({ result: { sale, tickets } }) => `${sale === undefined ? 'never sold' : `sale ${sale} undone`}${backText(tickets)}`,
 } as const satisfies LoggedDefinition;

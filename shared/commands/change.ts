@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import { hostSchema, portSchema } from '../domain/site';
-import type { Applied, LoggedDefinition } from './definition';
+import type { LoggedDefinition } from './definition';
 import { commandFields, type RequestId, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, notThat, ParseError, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
@@ -74,10 +74,4 @@ export const change = {
   },
   formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
-  logged: ({ change: { kind, kiosk, ...to } }: ChangeCommand) => ({
-    change: `${kind} ${kiosk}${kind === 'address' && 'host' in to ? ` ${to.host}:${to.port}` : ''}`,
-  }),
-  loggedResult: (_: Applied<'change'>) => ({}),
-  askedText: ({ change: what }) => `change ${what}`,
-  doneText: () => 'ok',
 } as const satisfies LoggedDefinition;

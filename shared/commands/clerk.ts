@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { LoggedAction } from '../api/responses';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
@@ -98,10 +97,6 @@ export const clerk = {
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
-  logged: ({ action }: ClerkCommand) => ({ change: actionText(action), action: { op: 'clerk', action: withoutPin(action) } }),
-  loggedResult: (_: ClerkResult) => ({}),
-  askedText: ({ change }) => `clerk ${change}`,
-  doneText: () => 'ok',
 } as const satisfies LoggedDefinition;
 
 function clerkId(positional: readonly string[], kind: string): string {
@@ -119,20 +114,4 @@ function permitted(text: string): Permission[] {
       throw new ParseError(`there is no permission ${quoted(word)}; permissions: all, or some of ${PERMISSIONS.join(',')}`);
     return permission;
   });
-}
-
-function withoutPin(action: ClerkAction): Extract<LoggedAction, { op: 'clerk' }>['action'] {
-  const { pin, ...rest } = action;
-  return { ...rest, newPin: action.kind === 'change' && pin !== undefined };
-}
-
-function actionText(action: ClerkAction): string {
-  const { kind, target, name, permissions, pin } = action;
-  const parts = [
-    name === undefined ? '' : `name ${name}`,
-    permissions === undefined ? '' : `may ${permissions.join(' ') || 'nothing'}`,
-    pin === undefined || kind === 'add' ? '' : 'new PIN',
-    kind === 'add' || action.active === undefined ? '' : action.active ? 'enabled' : 'disabled',
-  ];
-  return `${kind} ${target}: ${parts.filter((part) => part !== '').join(', ')}`;
 }

@@ -31,13 +31,4 @@ export const confirm = {
   request,
   command,
   formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
-  logged: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
-    sale,
-    n: tickets.length,
-    ...(receipt === true ? { receipt } : {}),
-    ...(missing === undefined ? {} : { missing: true }),
-  }),
-  loggedResult: ({ sale }: ConfirmResult) => ({ sale }),
-  askedText: ({ n, sale, receipt, missing }) => `${missing ? 'not ' : ''}printed ${receipt === true ? 'receipt' : n} of ${sale}`,
-  doneText: () => 'ok',
 } as const satisfies LoggedDefinition;

@@ -1,5 +1,4 @@
 import type { z } from 'zod';
-import type { LoggedCommand } from '../api/responses';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
 import type { NotDone } from '../i18n/messages';
@@ -49,12 +48,6 @@ export interface EntryDefinition {
   readonly since?: (command: never) => number;
   /** Selects the phrase for a refusal that says what did not happen, such as "nothing was sold". */
   readonly notDone: NotDone;
-  /** What `show` and the screens have of the command and its result. */
-  readonly logged: (command: never) => Partial<LoggedCommand>;
-  readonly loggedResult: (result: never) => Partial<LoggedCommand['result']>;
-  /** The line in `show`: the request, and the result if it was not refused. */
-  readonly askedText: (logged: LoggedCommand, currency: string) => string;
-  readonly doneText: (logged: LoggedCommand, currency: string) => string;
 }
 
 /** Fields of the result of every applied command. */

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
-import { plainMoney } from '../domain/money';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -103,10 +102,6 @@ export const event = {
     return { op: 'event', action, ...requestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
-  logged: ({ action }: EventCommand) => ({ event: actionEventId(action), action: { op: 'event', action } }),
-  loggedResult: (_: EventResult) => ({}),
-  askedText: ({ action }, currency) => `event ${action?.op === 'event' ? actionText(action.action, currency) : ''}`,
-  doneText: () => 'ok',
 } as const satisfies LoggedDefinition;
 
 /** Options with a time, and their fields. */
@@ -201,51 +196,4 @@ function time(text: string, option: string): string {
   if (!parsed.success || parsed.data === undefined)
     throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quoted(text)}`);
   return parsed.data;
-}
-
-function actionEventId(action: EventAction): string {
-  return action.kind === 'create' ? action.event.id : action.event;
-}
-
-function actionText(action: EventAction, currency: string): string {
-  const head = `${action.kind} ${actionEventId(action)}`;
-  switch (action.kind) {
-    case 'open':
-    case 'close':
-    case 'cancel':
-      return head;
-    case 'create':
-      return `${head}: ${action.event.capacity} tickets, ${priceList(action.event.categories, currency)}${action.event.keep ? `, keep ${action.event.keep} at each kiosk` : ''}`;
-    case 'change': {
-      const parts = [
-        action.name === undefined ? '' : `name ${action.name}`,
-        action.starts === undefined ? '' : `starts ${action.starts ?? 'at no time'}`,
-        action.ends === undefined ? '' : `ends ${action.ends ?? 'three hours after its start'}`,
-        action.salesEnd === undefined ? '' : `sales end ${action.salesEnd ?? 'when it is over'}`,
-        action.capacity === undefined ? '' : `${action.capacity} tickets`,
-        action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
-        action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
-        priceList(action.categories ?? [], currency),
-        priceList(
-          (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),
-          currency,
-        ),
-        (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
-      ];
-      return `${head}: ${parts.filter((part) => part !== '').join(', ')}`;
-    }
-  }
-}
-
-function quotaText(quota: number | null): string {
-  return quota === null ? 'without a quota' : `at most ${quota}`;
-}
-
-function priceList(
-  categories: readonly { readonly id: string; readonly price: number; readonly quota?: number | undefined }[],
-  currency: string,
-): string {
-  return categories
-    .map(({ id, price, quota }) => `${id} ${plainMoney(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}`)
-    .join(', ');
 }

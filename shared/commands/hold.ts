@@ -85,13 +85,4 @@ export const hold = {
   },
   formatResponse: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${tickets} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
-  logged: ({ action }: HoldCommand) => ({ action: { op: 'hold', action } }),
-  loggedResult: ({ hold: id }: HoldResult) => ({ hold: id }),
-  askedText: ({ action }) => (action?.op === 'hold' ? actionText(action.action) : ''),
-  doneText: ({ result: { hold: id } }) => `hold ${id}`,
 } as const satisfies LoggedDefinition;
-
-function actionText(action: HoldAction): string {
-  if (action.kind === 'release') return `hold release ${action.hold}`;
-  return `hold ${action.n} ${action.event} until ${action.until} for ${action.for}`;
-}

@@ -31,8 +31,4 @@ export const importLedger = {
     return { op: 'import', file: positional.join(' '), ...requestOptions(options) };
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
-  logged: (_: ImportCommand) => ({}),
-  loggedResult: ({ sales, notes }: ImportResult) => ({ sales, notes }),
-  askedText: () => 'import',
-  doneText: ({ result }) => reportText(result),
 } as const satisfies LoggedDefinition;

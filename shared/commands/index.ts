@@ -6,10 +6,9 @@ import { cancel } from './cancel';
 import { change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
+import { exit, help, stop } from './control';
 import type { Definition, EntryDefinition } from './definition';
 import { event } from './event';
-import { exit } from './exit';
-import { help } from './help';
 import { hold } from './hold';
 import { importLedger } from './import';
 import { lend } from './lend';
@@ -22,7 +21,6 @@ import { settle } from './settle';
 import { shift } from './shift';
 import { show } from './show';
 import { status } from './status';
-import { stop } from './stop';
 import { verify } from './verify';
 import { voidSale } from './void';
 import { writeOff } from './writeOff';
@@ -65,10 +63,8 @@ export type Command = z.infer<typeof commandSchema>;
 type Known = (typeof COMMANDS)[number];
 type KnownLogged = (typeof LOGGED_COMMANDS)[number];
 
-/** All answers except refusals. */
+/** The union of all responses except refusals. */
 export type OkResponse = Parameters<Known['formatResponse']>[0];
-/** All results except refusals. */
-export type GoodResult = Parameters<KnownLogged['loggedResult']>[0];
 
 const byOp: ReadonlyMap<string, Definition> = new Map(COMMANDS.map((definition) => [definition.op, definition]));
 const loggedByOp: ReadonlyMap<string, EntryDefinition> = new Map(LOGGED_COMMANDS.map((definition) => [definition.op, definition]));

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { type Numbers, reserveSchema } from '../domain/reserves';
-import { numbersText } from '../i18n/reserveText';
 import type { Applied, EntryDefinition } from './definition';
 import { commandFields, reserveIdSchema } from './fields';
 
@@ -28,8 +27,4 @@ export const lend = {
   notDone: 'changed',
   command,
   since: () => RESERVES_VERSION,
-  logged: (_: LendCommand) => ({}),
-  loggedResult: ({ reserve, lent }: LendResult) => ({ ...(reserve === null ? {} : { reserve }), lent }),
-  askedText: () => 'lend',
-  doneText: ({ result: { reserve, lent = [] } }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${numbersText(lent)}`),
 } as const satisfies EntryDefinition;

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEntryView, LoggedCommand, Response } from '../api/responses';
+import type { LogEntryView, LoggedCommand } from '../api/log';
+import type { Response } from '../api/responses';
 import { ticketRanges } from '../i18n/ticketText';
+import { soldResult } from '../testing/sale';
 import { HELP_TEXT } from './commandLine';
 import { entryLine, formatResponse, progressText, showLines } from './output';
 import { type ShowResponse, show } from './show';
 
 const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 
-function bought(over: Partial<LoggedCommand> = {}): LoggedCommand {
+function bought(over: Partial<LoggedCommand<'buy'>> = {}): LoggedCommand<'buy'> {
   return {
     requestId: 'k1-9f3a:1',
     kiosk: 1,
@@ -17,13 +19,7 @@ function bought(over: Partial<LoggedCommand> = {}): LoggedCommand {
     items: [{ event: 'match', category: 'adult', n: 4 }],
     clerk: 'operator',
     at: 0,
-    result: {
-      ok: true,
-      sale: '2.1',
-      tickets: [1, 2, 3, 4],
-      items: [{ event: 'match', category: 'adult', n: 4, tickets: [1, 2, 3, 4] }],
-      total: 4_800,
-    },
+    result: soldResult('2.1', [1, 2, 3, 4]),
     ...over,
   };
 }
@@ -105,7 +101,7 @@ describe('show', () => {
     [
       '2  1.0.2  kiosk 1   buy 1 match -> sale 2.1, ticket 7 (a); kiosk 2  buy 4 match -> not_enough (b)',
       batch(
-        bought({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: { ok: true, sale: '2.1', tickets: [7] } }),
+        bought({ requestId: 'a', items: [{ event: 'match', category: 'adult', n: 1 }], result: soldResult('2.1', [7]) }),
         bought({ requestId: 'b', kiosk: 2, result: { ok: false, reason: 'not_enough' } }),
       ),
     ],
@@ -120,9 +116,7 @@ describe('show', () => {
             { event: 'gala', category: 'adult', n: 1 },
           ],
           result: {
-            ok: true,
-            sale: '2.1',
-            tickets: [3, 4, 1],
+            ...soldResult('2.1', [3, 4, 1]),
             items: [
               { event: 'match', category: 'adult', n: 2, tickets: [3, 4] },
               { event: 'gala', category: 'adult', n: 1, tickets: [1] },

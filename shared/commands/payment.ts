@@ -35,8 +35,4 @@ export const payment = {
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
     `sale ${sale}: ${plainMoney(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
-  logged: ({ sale }: PaymentCommand) => ({ sale }),
-  loggedResult: ({ sale, total, payment: paid }: PaymentResult) => ({ sale, total, payment: paid }),
-  askedText: ({ sale }) => `payment of ${sale}`,
-  doneText: ({ result: { payment: paid } }) => `ok, ${paid?.kind}`,
 } as const satisfies LoggedDefinition;

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { copiesText } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
 
@@ -28,8 +27,4 @@ export const print = {
   request,
   command,
   formatResponse: ({ sale, copies, requestId }: PrintAnswer) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
-  logged: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt === true ? { receipt } : {}) }),
-  loggedResult: ({ sale, copies }: PrintResult) => ({ sale, copies }),
-  askedText: ({ sale, n, receipt }) => `print ${receipt === true ? 'receipt' : n} of ${sale}`,
-  doneText: ({ result: { copies = [] } }) => copiesText(copies),
 } as const satisfies LoggedDefinition;

@@ -4,7 +4,7 @@ import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
 import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
 import { toEnglish } from '../i18n/messages';
-import { describeNote, numbersText } from '../i18n/reserveText';
+import { describeNote } from '../i18n/reserveText';
 import { ticketRanges } from '../i18n/ticketText';
 import type { Applied, EntryDefinition } from './definition';
 import { commandFields, type RequestId, reserveIdSchema } from './fields';
@@ -47,13 +47,9 @@ export const settle = {
   notDone: 'changed',
   command,
   since: () => RESERVES_VERSION,
-  logged: ({ reserve }: SettleCommand) => ({ reserve }),
-  loggedResult: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
-  askedText: ({ reserve }) => `settle ${reserve}`,
-  doneText: ({ result }) => `${numbersText(result.freed ?? [])} back, ${reportText(result)}`,
 } as const satisfies EntryDefinition;
 
-export function reportText({ sales = [], notes = [] }: Partial<Report>): string {
+export function reportText({ sales, notes }: Report): string {
   const sold = sales.map(
     ({ sale, items }) => `sale ${sale} ${items.map(({ event, tickets }) => `${event} ${ticketRanges(tickets)}`).join(' + ')}`,
   );

@@ -78,10 +78,6 @@ export const shift = {
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
     `shift ${number}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
-  logged: ({ action }: ShiftCommand) => ({ action: { op: 'shift', action } }),
-  loggedResult: ({ shift: number, closed }: ShiftResult) => ({ shift: number, ...(closed === undefined ? {} : { closed }) }),
-  askedText: ({ action }, currency) => `shift ${action?.op === 'shift' ? actionText(action.action, currency) : ''}`,
-  doneText: ({ result: { shift: number, closed } }, currency) => (closed === undefined ? `shift ${number}` : countedText(closed, currency)),
 } as const satisfies LoggedDefinition;
 
 function amount(positional: readonly string[], otherwise: string, currency: string | null): number {
@@ -93,19 +89,7 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
   return number === undefined ? {} : { shift: whole(number, '--shift', 1, 0xffff_ffff) };
 }
 
-function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {
+export function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {
   const [due, there, odd] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
   return `closed, Z report ${report}: ${due} expected, ${there} counted, difference ${odd}`;
-}
-
-function actionText(action: ShiftAction, currency: string): string {
-  switch (action.kind) {
-    case 'open':
-      return `open with ${plainMoney(action.float, currency)}`;
-    case 'close':
-      return `close ${action.shift}`;
-    case 'in':
-    case 'out':
-      return `${action.kind} ${plainMoney(action.cents, currency)} (${action.reason})`;
-  }
 }

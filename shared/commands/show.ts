@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import type { EventState, LogEntryView } from '../api/responses';
+import type { LogEntryView } from '../api/log';
+import type { EventState } from '../api/responses';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';

@@ -91,14 +91,6 @@ export const voidSale = {
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
     `sale ${sale}: refunded ${refundText(refund, currency)} for ${formatTickets(tickets)}${usedText(used)} (${requestId})`,
-  logged: ({ sale, tickets, reason }: VoidCommand) => ({
-    sale,
-    ...(tickets === undefined ? {} : { n: tickets.length }),
-    ...(reason === undefined ? {} : { reason }),
-  }),
-  loggedResult: ({ sale, items, total }: VoidResult) => ({ sale, tickets: items.flatMap(({ tickets }) => tickets), items, total }),
-  askedText: ({ sale, n, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
-  doneText: ({ result: { tickets = [] } }) => `ok, ${formatTickets(tickets)} refunded`,
 } as const satisfies LoggedDefinition;
 
 /** Parses a number, or event/number. */

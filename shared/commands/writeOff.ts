@@ -54,15 +54,8 @@ export const writeOff = {
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
     `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,
-  logged: ({ reserve, soldUpTo }: WriteOffCommand) => ({
-    reserve,
-    change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
-  }),
-  loggedResult: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
-  askedText: ({ reserve, change }) => `write-off ${reserve} ${change}`,
-  doneText: ({ result }) => outcomeText(result),
 } as const satisfies LoggedDefinition;
 
-function outcomeText({ freed = [], heldBack = [] }: Partial<Pick<WriteOffResult, 'freed' | 'heldBack'>>): string {
+export function outcomeText({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
   return `${numbersText(freed)} back, ${numbersText(heldBack)} out of sale`;
 }

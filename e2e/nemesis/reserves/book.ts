@@ -1,9 +1,9 @@
-import type { LogEntryView, LoggedCommand } from '../../../shared/api/responses';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { RequestId } from '../../../shared/commands/fields';
 import type { ReportedSale } from '../../../shared/commands/settle';
 import type { Numbers } from '../../../shared/domain/reserves';
 import type { Findings } from '../findings';
+import type { LogEntryView, LoggedCommand } from '../logJson';
 
 /** The violations that only a run with reserves has. */
 export type ReserveCode = 'not-free' | 'not-lent' | 'wrong-replacement' | 'two-originals' | 'unsold' | 'idle-alone' | 'no-recall';

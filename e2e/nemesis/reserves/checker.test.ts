@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { LoggedCommand } from '../../../shared/api/responses';
 import type { Code } from '../findings';
 import type { HistoryLine } from '../history';
+import type { LoggedCommand } from '../logJson';
 import type { ReserveCode } from './book';
 import { check } from './checker';
 

@@ -141,7 +141,11 @@ async function sellOut(stage: Stage, clients: readonly Client[]): Promise<void> 
 
 async function wasRecalled({ kiosks, connections }: Stage): Promise<boolean> {
   const answer = await connections.ask(kiosks.all[0]!, { op: 'show', last: LAST_SLOTS });
-  return answer.ok && answer.op === 'show' && answer.log.some(({ commands }) => commands.some(({ result }) => result.reason === 'lent'));
+  return (
+    answer.ok &&
+    answer.op === 'show' &&
+    answer.log.some(({ commands }) => commands.some(({ result }) => !result.ok && result.reason === 'lent'))
+  );
 }
 
 /** Waits until these kiosks are connected, have reported all their sales, and hold at least n tickets each. */

@@ -1,8 +1,8 @@
-import type { LogEntryView, LoggedCommand } from '../../../shared/api/responses';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import type { Evidence } from '../checker';
 import type { Code } from '../findings';
 import type { Attempt, CommandAttempt, HistoryLine, ShowAttempt, Shown } from '../history';
+import type { LogEntryView, LoggedCommand } from '../logJson';
 import { buy, Story, wholeStory } from './story';
 
 type Mutable<T> = T extends ReadonlyMap<infer K, infer V> ? Map<K, V> : { -readonly [K in keyof T]: Mutable<T[K]> };

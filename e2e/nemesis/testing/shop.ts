@@ -1,11 +1,12 @@
 import type { Member, Value } from '../../../main/log/values';
 import { ALPHA } from '../../../main/paxos';
 import { Tickets } from '../../../main/tickets';
-import type { CommandResult, LogEntryView, LoggedCommand, Response } from '../../../shared/api/responses';
+import type { CommandResult, Response } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import type { EventSpec } from '../../../shared/domain/site';
 import { LOCALITY } from '../../../shared/testing/locality';
 import type { CommandCall, Shown } from '../history';
+import type { LogEntryView, LoggedCommand } from '../logJson';
 import type { Dump } from '../logs';
 import type { EventPlan } from '../pools';
 

@@ -1,9 +1,11 @@
 import { EventEmitter, once } from 'node:events';
+import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
-import type { LogEntryView, ProgressResponse, Response } from '../../../shared/api/responses';
+import type { ProgressResponse, Response } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { HELP_TEXT } from '../../../shared/commands/commandLine';
 import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../../shared/commands/show';
+import { soldResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
@@ -96,7 +98,7 @@ function entry(slot: number): LogEntryView {
   if (slot === 1)
     return { slot, ballot: '1.0.2', kind: 'founding', commands: [], members: [1, 2, 3], events: [{ id: 'match', capacity: 100_000 }] };
   const items = [{ event: 'match', category: 'adult', n: 1 }];
-  const result = { ok: true, sale: `${slot}.1`, tickets: [slot - 1] };
+  const result = soldResult(`${slot}.1`, [slot - 1]);
   return {
     slot,
     ballot: '1.0.2',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LogEntryView } from '../../../shared/api/responses';
+import type { LogEntryView } from '../../../shared/api/log';
 import { Programme } from '../../tickets/programme';
 import { recover } from './recover';
 import { show } from './show';

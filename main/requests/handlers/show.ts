@@ -1,4 +1,4 @@
-import type { LogEntryView } from '../../../shared/api/responses';
+import type { LogEntryView } from '../../../shared/api/log';
 import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../../shared/commands/show';
 import { byDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';

@@ -1,12 +1,12 @@
 import type { CommandResult } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
+import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { RequestId } from '../../../shared/commands/fields';
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_MS } from '../../../shared/constants';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
-import type { Command } from '../../log/values';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import { reserveOfSale } from '../reserves';
 import { countTickets, findTicketIndex, type Sale, saleId, selectTickets, soldItems, totalPrice, validTicketIndexes } from '../sales';

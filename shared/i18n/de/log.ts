@@ -54,7 +54,6 @@ export const log: Catalogue['log'] = {
   confirmed: 'Bestätigt',
   unconfirmed: (seconds) => `Nicht bestätigt, ${formatAge(seconds)} alt`,
   refused: (reason) => `abgelehnt: ${reason}`,
-  notDone: 'nicht ausgeführt',
   reasons: {
     sold_out: 'ausverkauft',
     lent: 'wartet auf die Rückgabe von Vorräten',

@@ -53,7 +53,6 @@ export const log = {
   confirmed: 'Confirmed',
   unconfirmed: (seconds: number) => `Not confirmed, ${formatAge(seconds)} old`,
   refused: (reason: string) => `refused: ${reason}`,
-  notDone: 'not done',
   reasons: {
     sold_out: 'sold out',
     lent: 'waits for reserves to come back',
