@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { byDate } from '../../shared/domain/eventTimes';
 import { unwrap } from '../cli/command';
+import { logEntryView } from '../history/logEntryView';
 import { keptData, RELEASES } from '../kiosk/testing/keptRelease';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { verifyCode } from '../signing/code';
@@ -48,6 +49,18 @@ describe.each(RELEASES)('release %s', (version) => {
       if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
     expect(tickets).toMatchObject({ applied: state.applied, hash: state.hash });
     expect(byDate(tickets.events(), tickets.now)).toMatchObject(state.events);
+  });
+
+  it('has a log that `show --json` still prints with the same fields in the same order', async () => {
+    const shown = [];
+    for await (const entry of readArchive(path.join(folder, 'k1'))) shown.push(logEntryView(entry).commands);
+    expect(JSON.stringify(shown, null, 1)).toBe(
+      JSON.stringify(
+        kept.said.show.log.map(({ commands }) => commands),
+        null,
+        1,
+      ),
+    );
   });
 
   it('printed tickets that are still valid', () => {
