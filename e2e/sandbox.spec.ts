@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir } from 'node:fs/promises';
+import { cp } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, onlyInElectron, START_MS, test } from './harness/cluster';
 import { ROOT } from './harness/process';
@@ -10,11 +10,10 @@ const TITLE = 'without user namespaces, npm start opens the demo and says once t
 test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluster }) => {
   // In a namespace without a mapping of user ids, a process is not root and can't create further user namespaces.
   test.skip(spawnSync('unshare', ['--user', 'true']).status !== 0, 'needs unshare --user');
-  await cp(cluster.siteFolder, path.join(cluster.folder, 'demo'), { recursive: true });
-  // The same start also covers a temporary folder that is too long for a socket, and a variable that editors pass on.
+  // The same start also covers data and temporary folders that are too long for a socket, and a variable that editors pass on.
   const longFolder = path.join(cluster.folder, 'x'.repeat(100));
-  await mkdir(longFolder);
-  const env = { ...process.env, QUORUM_HOME: cluster.folder, TMPDIR: longFolder, ELECTRON_RUN_AS_NODE: '1' };
+  await cp(cluster.siteFolder, path.join(longFolder, 'demo'), { recursive: true });
+  const env = { ...process.env, QUORUM_HOME: longFolder, TMPDIR: longFolder, ELECTRON_RUN_AS_NODE: '1' };
   const npm = spawn('unshare', ['--user', 'npm', 'start'], { cwd: ROOT, env, stdio: ['ignore', 'ignore', 'pipe'] });
   const closed = once(npm, 'close');
   let output = '';

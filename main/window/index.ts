@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { Worker } from 'node:worker_threads';
+import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { failStop, limitShutdown } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
@@ -34,7 +34,8 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
   if (app.isPackaged && unsafe !== undefined)
     return exitWithError(`an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafe}`);
 
-  const worker = new Worker(buildPath('main', 'worker.js'), { workerData: { isInstalled: isInstalled() } });
+  // The threads share their environment, because `openWindow` may change TMPDIR.
+  const worker = new Worker(buildPath('main', 'worker.js'), { env: SHARE_ENV, workerData: { isInstalled: isInstalled() } });
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
