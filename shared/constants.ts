@@ -65,3 +65,6 @@ export const UNDO_MS = 60_000;
 export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
 
 export const EMPTY_TILL: Till = { cart: [], hold: null, tender: { kind: 'cash', given: null }, pending: null, last: null };
+
+/** At most this many unprinted sales are listed for each kiosk. */
+export const UNPRINTED_LISTED_MAX = 100;

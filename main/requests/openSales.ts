@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { OpenSalesView } from '../../shared/api/ipc';
 import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
+import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
 import { includesTicket } from '../printing/jobs';
-import { LISTED_MAX } from './unprintedSales';
 
 /** The list is updated at most this often. */
 const REFRESH_MS = 100;
@@ -43,7 +43,7 @@ export class OpenSales {
     const view = this.kiosk.service.view();
     const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
     const inQueue = new Set(jobs.map(({ sale }) => sale));
-    const failed = [...new Set(jobs.filter(asksClerk).map(({ sale }) => sale))].slice(-LISTED_MAX);
+    const failed = [...new Set(jobs.filter(asksClerk).map(({ sale }) => sale))].slice(-UNPRINTED_LISTED_MAX);
     const logged = this.kiosk.unprinted.list().filter(({ sale }) => !inQueue.has(sale) || this.isOpen(sale, jobs));
     // The index knows nothing of prints that failed here, or of sales that only the ledger has.
     const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
@@ -86,7 +86,7 @@ export class OpenSales {
     return sales
       .map((ref) => ({ ...ref, away: !view.kiosks.some(({ id, linked }) => id === ref.kiosk && linked) }))
       .filter(({ sale, away }) => away || this.offerAt.get(sale)! <= now)
-      .slice(0, LISTED_MAX);
+      .slice(0, UNPRINTED_LISTED_MAX);
   }
 }
 

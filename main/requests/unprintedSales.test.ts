@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../shared/commands';
+import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, buy, event } from '../tickets/fixtures';
-import { LISTED_MAX, UnprintedSales } from './unprintedSales';
+import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
   const engine = { tickets: new Tickets() };
@@ -55,7 +56,7 @@ describe('unprinted sales (S23)', () => {
   it('are limited for each kiosk, and an older one moves up when a newer one is printed', () => {
     const { sell, print, listed } = openSite();
     const other = sell(2);
-    const own = Array.from({ length: LISTED_MAX + 1 }, () => sell(1)).reverse();
+    const own = Array.from({ length: UNPRINTED_LISTED_MAX + 1 }, () => sell(1)).reverse();
     expect(listed()).toEqual([...own.slice(0, -1), other]);
     print(own[0]!);
     expect(listed()).toEqual([...own.slice(1), other]);
@@ -63,11 +64,11 @@ describe('unprinted sales (S23)', () => {
 
   it('cost the same to list, however many there are', () => {
     const { engine, sell, listed } = openSite();
-    for (let count = 0; count < 10 * LISTED_MAX; count += 1) sell(1);
+    for (let count = 0; count < 10 * UNPRINTED_LISTED_MAX; count += 1) sell(1);
     listed();
     sell(1);
     const [checked, decoded] = [vi.spyOn(engine.tickets.sales, 'kioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'at')];
     listed();
-    expect([checked.mock.calls.length, decoded.mock.calls.length]).toEqual([1, LISTED_MAX]);
+    expect([checked.mock.calls.length, decoded.mock.calls.length]).toEqual([1, UNPRINTED_LISTED_MAX]);
   });
 });

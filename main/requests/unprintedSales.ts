@@ -1,12 +1,11 @@
 import type { SaleRef } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { Engine } from '../engine';
 import { needsPrinting, saleId, type Tickets } from '../tickets';
 
 /** After a start, only this many sales are searched, because unprinted sales are recent. */
 export const LOOK_BACK_SALES = 20_000;
-/** The most sales that are listed for each kiosk. */
-export const LISTED_MAX = 100;
 
 /**
  * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered again
@@ -32,7 +31,7 @@ export class UnprintedSales {
   /** Also removes the rows that it passes over. A sale that no longer needs printing will never need it again. */
   private findNewest(rows: number[]) {
     const found = [];
-    while (rows.length > 0 && found.length < LISTED_MAX) {
+    while (rows.length > 0 && found.length < UNPRINTED_LISTED_MAX) {
       const sale = this.engine.tickets.sales.at(rows.pop()!);
       if (needsPrinting(sale)) found.push(sale);
     }

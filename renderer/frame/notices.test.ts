@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import { notesText, unprintableNotices } from './notices';
+import { notesText, openNotices, unprintableNotices } from './notices';
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
@@ -26,4 +26,9 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
   expect(unprintableNotices(view(true), jobs)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
   expect(unprintableNotices(view(true), jobs.slice(3))).toEqual([]);
   expect(unprintableNotices(view(false), jobs)).toEqual([]);
+});
+
+it('does not take the length of a full list for the number of unprinted sales', () => {
+  const title = (length: number) => openNotices({ actions: [], unprinted: new Array(length), elsewhere: [] })[0]!.title;
+  expect([title(99), title(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });

@@ -1,5 +1,6 @@
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
+import { UNPRINTED_LISTED_MAX } from '../../constants';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { ticketCount } from './plurals';
@@ -100,9 +101,11 @@ export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
   answered: (n) => (n === 1 ? '1 Vorgang ist geklärt' : `${n} Vorgänge sind geklärt`),
-  unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${n} Verkäufe sind nicht gedruckt`),
+  unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${unprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>
-    n === 1 ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt' : `${n} Verkäufe getrennter Kioske sind nicht gedruckt`,
+    n === 1
+      ? '1 Verkauf eines getrennten Kiosks ist nicht gedruckt'
+      : `${unprintedCount(n)} Verkäufe getrennter Kioske sind nicht gedruckt`,
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
   look: 'Ansehen',
   none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
@@ -190,3 +193,8 @@ export const menu: Catalogue['menu'] = {
   dark: 'Dunkel',
   fullScreen: 'Vollbild',
 };
+
+/** A full list may leave sales out. */
+function unprintedCount(n: number): string {
+  return n < UNPRINTED_LISTED_MAX ? `${n}` : `Mindestens ${n}`;
+}

@@ -1,5 +1,6 @@
 // Texts that every screen shares: navigation, settings, notices, keyboards and the menu.
 
+import { UNPRINTED_LISTED_MAX } from '../../constants';
 import { formatAge } from '../age';
 import { ticketCount } from './plurals';
 
@@ -94,8 +95,9 @@ export const openSales = {
   title: 'Messages',
   checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
   answered: (n: number) => (n === 1 ? '1 delayed action has finished' : `${n} delayed actions have finished`),
-  unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${n} sales are not printed`),
-  elsewhere: (n: number) => (n === 1 ? '1 sale from an offline kiosk is not printed' : `${n} sales from offline kiosks are not printed`),
+  unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${unprintedCount(n)} sales are not printed`),
+  elsewhere: (n: number) =>
+    n === 1 ? '1 sale from an offline kiosk is not printed' : `${unprintedCount(n)} sales from offline kiosks are not printed`,
   elsewhereTitle: 'Sold at offline kiosks, not printed',
   look: 'View',
   none: 'All done: nothing is pending, and all tickets are printed.',
@@ -179,3 +181,8 @@ export const menu = {
   dark: 'Dark',
   fullScreen: 'Full screen',
 };
+
+/** A full list may leave sales out. */
+function unprintedCount(n: number): string {
+  return n < UNPRINTED_LISTED_MAX ? `${n}` : `At least ${n}`;
+}
