@@ -214,7 +214,7 @@ describe('main', () => {
   ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
   /** What never reaches a window: told to the operator at the start, to whoever builds, or to a client by its own parser. */
   const elsewhere =
-    /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|threadWatchdog)\.ts$/;
+    /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
   const files = folders.flatMap((folder) =>
     readdirSync(folder)
       .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !elsewhere.test(name))
