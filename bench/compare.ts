@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DEFAULT_SETTINGS } from '../shared/constants';
+import { DEFAULT_SETTINGS } from '../shared/api/defaults';
 import { ROOT } from './app';
 import { Etcd } from './etcd';
 import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withTimeout } from '../shared/timeout';
+import { withTimeout } from '../main/timeout';
 import type { App } from './app';
 import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';

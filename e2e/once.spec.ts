@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
+import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import { CHANGE_TIMEOUT_MS } from '../shared/commands/fields';
-import type { ShowResponse } from '../shared/commands/show';
 import { type Cluster, expect, result, sell, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';

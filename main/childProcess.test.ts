@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { afterEach, expect, it, vi } from 'vitest';
-import { TimeoutError } from '../shared/timeout';
 import { runCommand } from './childProcess';
+import { TimeoutError } from './timeout';
 
 const LIMIT_MS = 60_000;
 const runScript = (script: string) => runCommand(process.execPath, ['-e', script], LIMIT_MS);

@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { promisify } from 'node:util';
-import { withTimeout } from '../shared/timeout';
+import { withTimeout } from './timeout';
 
 /** All child processes of the product start here, so that each has a time limit. Lint forbids `node:child_process` elsewhere. */
 

@@ -1,14 +1,8 @@
-// No schemas here: a starting page loads this file.
-
-import type { Settings } from './api/settings';
-import type { Till } from './api/till';
-import type { KioskId } from './ballot';
-
 /** Kiosk ids are whole numbers from 1 to 255. */
 export const KIOSK_ID_MAX = 255;
 
 /** Checks a kiosk id without zod, for code that runs before the schemas are loaded. */
-export function isKioskId(value: unknown): value is KioskId {
+export function isKioskId(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 1 && Number(value) <= KIOSK_ID_MAX;
 }
 
@@ -60,11 +54,6 @@ export type Permission = (typeof PERMISSIONS)[number];
 
 /** For this long, clerks can undo their own sale or scan without a manager. */
 export const UNDO_MS = 60_000;
-
-/** Settings of a new window. */
-export const DEFAULT_SETTINGS: Settings = { language: null, theme: 'system', lockMinutes: 5, printsAtOnce: false, sound: true, gate: null };
-
-export const EMPTY_TILL: Till = { cart: [], hold: null, tender: { kind: 'cash', given: null }, pending: null, last: null };
 
 /** At most this many unprinted sales are listed for each kiosk. */
 export const UNPRINTED_LISTED_MAX = 100;

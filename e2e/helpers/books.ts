@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import type { LogEntryView } from '../../shared/api/log';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { ShowResponse } from '../../shared/api/responses';
 import type { Cluster } from '../harness/cluster';
 import { runProgram } from '../harness/process';
 

@@ -1,6 +1,6 @@
+import { canonicalJson } from '../../main/hash';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
-import { canonicalJson } from '../../shared/hash';
+import type { RequestId } from '../../shared/domain/ids';
 import type { Code, Findings } from './findings';
 import { type BuyAttempt, type CommandAttempt, isSettled } from './history';
 import type { Timeline } from './logs';

@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import type { RequestId } from '../../shared/commands/fields';
+import type { RequestId } from '../../shared/domain/ids';
 import { Responses } from './answers';
 import { type Figures, figuresOf } from './figures';
 import { Findings, type Violation } from './findings';

@@ -1,12 +1,13 @@
-import type { AppliedReason, EventState, LocalReason, Reason, Response } from '../../shared/api/responses';
+import type { LocalReason, Reason, Response, ShowResponse } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
 import type { ChangeResponse } from '../../shared/commands/change';
-import type { RequestId } from '../../shared/commands/fields';
 import type { PrintAnswer } from '../../shared/commands/print';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { AppliedReason } from '../../shared/commands/results';
 import type { VoidResponse } from '../../shared/commands/void';
+import type { EventState } from '../../shared/domain/events';
+import type { RequestId } from '../../shared/domain/ids';
 import type { LogEntryView } from './logJson';
 
 /**

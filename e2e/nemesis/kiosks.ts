@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
+import { withTimeout } from '../../main/timeout';
 import type { KioskId } from '../../shared/ballot';
-import { withTimeout } from '../../shared/timeout';
 import type { Clock } from '../harness/clock';
 import { READY, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';

@@ -1,5 +1,5 @@
+import { canonicalJson } from '../../main/hash';
 import type { KioskId, Slot } from '../../shared/ballot';
-import { canonicalJson } from '../../shared/hash';
 import type { Findings } from './findings';
 import type { LogEntryView, LoggedCommand } from './logJson';
 

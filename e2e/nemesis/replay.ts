@@ -1,6 +1,7 @@
-import type { AppliedReason, SoldItem } from '../../shared/api/responses';
-import type { RequestId } from '../../shared/commands/fields';
-import { canonicalJson } from '../../shared/hash';
+import { canonicalJson } from '../../main/hash';
+import type { AppliedReason } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
+import type { SoldItem } from '../../shared/domain/sales';
 import type { Code, Findings } from './findings';
 import type { LoggedCommand } from './logJson';
 import type { Placed, Timeline } from './logs';

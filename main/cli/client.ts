@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
+import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
-import { HELP_TEXT } from '../../shared/commands/commandLine';
 import { Client, type DataFolder } from '../client/client';
 import { Output } from '../client/output';
 import { locateKiosk } from '../operator/location';

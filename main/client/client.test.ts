@@ -4,14 +4,13 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { EndpointRequest } from '../../shared/api/endpoint';
+import { HELP_TEXT } from '../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
-import { HELP_TEXT } from '../../shared/commands/commandLine';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { Response, ShowResponse } from '../../shared/api/responses';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
+import type { EndpointRequest } from './protocol';
 import { answersIn, ProgramClient, type ProgramRun } from './testing/program';
 import { FakeService, obliging, shown, sold } from './testing/service';
 

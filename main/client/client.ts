@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto';
+import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
 import { isChanging, type Request } from '../../shared/api/requests';
 import { exitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
 import { changesState } from '../../shared/commands';
-import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/commands/commandLine';
-import { formatResponse, progressText } from '../../shared/commands/output';
 import { CurrencyNeeded } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { findEndpoint } from './address';
 import { Connection, refusal } from './connection';
+import { formatResponse, progressText } from './format';
 import type { Output } from './output';
 import { showText, showWhole } from './show';
 

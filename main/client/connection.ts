@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import net from 'node:net';
-import type { EndpointReply } from '../../shared/api/endpoint';
 import { isChanging, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
-import { withTimeout } from '../../shared/timeout';
+import { withTimeout } from '../timeout';
 import { LineReader } from './lines';
+import type { EndpointReply } from './protocol';
 
 /** The longest response, in bytes. `show` with 10,000 full entries stays far below it. */
 const REPLY_LINE_MAX = 256 * 1024 * 1024;

@@ -4,12 +4,12 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type EndpointReply, REQUEST_LINE_MAX } from '../../shared/api/endpoint';
 import type { Response } from '../../shared/api/responses';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { LineReader } from './lines';
+import { type EndpointReply, REQUEST_LINE_MAX } from './protocol';
 import { FakeService, obliging, sold } from './testing/service';
 
 let folder: string;

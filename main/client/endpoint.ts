@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import { chmod, rm } from 'node:fs/promises';
 import net from 'node:net';
-import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from '../../shared/api/endpoint';
 import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
-import { requestIdSchema } from '../../shared/commands/fields';
+import { requestIdSchema } from '../../shared/domain/ids';
 import { describeIssue } from '../../shared/domain/site';
 import { endpointAddress } from './address';
 import { LineReader } from './lines';
+import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from './protocol';
 
 /** Only the owner can use the socket. Until this mode is set, its private folder protects it. */
 const SOCKET_MODE = 0o600;

@@ -1,6 +1,6 @@
-import type { Refusal, Response } from '../../shared/api/responses';
-import { entryLine, showLines } from '../../shared/commands/output';
-import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../shared/commands/show';
+import type { Refusal, Response, ShowResponse } from '../../shared/api/responses';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
+import { entryLine, showLines } from './format';
 
 /** Entries per page of `show`. Small pages let the kiosk sell between them. */
 const SHOW_PAGE = 250;

@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
+import type { CommandResult } from '../../shared/commands/results';
 import { RESERVES_VERSION } from '../../shared/constants';
 import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';

@@ -1,10 +1,11 @@
 /** The adapter between Paxos and the shop: what the replica has to know about commands, and the shop's words for what it reports. */
-import type { Role } from '../../shared/api/responses';
+
 import type { BootstrapWait } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { Role } from '../../shared/commands/status';
 import type { EventSpec, Locality } from '../../shared/domain/site';
-import { canonicalJson } from '../../shared/hash';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { canonicalJson } from '../hash';
 import type { Bootstrap, Shop } from '../log/values';
 import type { BootstrapStatus, ReplicaConfig, ReplicaView } from '../paxos';
 import { cancelledBy } from '../tickets';

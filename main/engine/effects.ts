@@ -1,8 +1,8 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
+import type { RequestId } from '../../shared/domain/ids';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';

@@ -1,9 +1,9 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
 import type { FencesByKind } from '../../shared/domain/fences';
+import type { RequestId } from '../../shared/domain/ids';
 import { appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';

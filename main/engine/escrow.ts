@@ -1,7 +1,7 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/domain/reserves';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';

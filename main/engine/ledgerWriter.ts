@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
+import type { CommandResult } from '../../shared/commands/results';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { Ledger } from '../tickets';
 import type { EngineDeps } from './effects';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
+import type { CommandResult } from '../../shared/commands/results';
 import { messageFields } from '../../shared/i18n/messages';
 import { makeRequests } from './testing/clients';
 

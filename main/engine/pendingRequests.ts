@@ -1,8 +1,8 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Millis } from '../paxos';
 import type { EngineDeps, Outcome, RequestEvent } from './effects';

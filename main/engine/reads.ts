@@ -1,5 +1,5 @@
 import type { Slot } from '../../shared/ballot';
-import type { RequestId } from '../../shared/commands/fields';
+import type { RequestId } from '../../shared/domain/ids';
 import type { Millis } from '../paxos';
 import type { EngineDeps, ReadEvent } from './effects';
 import { NO_MAJORITY_MS } from './pendingRequests';

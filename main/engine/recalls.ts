@@ -1,6 +1,6 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve } from '../../shared/domain/reserves';
 import type { Millis } from '../paxos';
 import type { Ledger, Recalling } from '../tickets';

@@ -1,6 +1,6 @@
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
+import type { RequestId } from '../../shared/domain/ids';
 import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import type { CommandResult } from '../../shared/api/responses';
 import { ballotSchema, type Slot, slotSchema } from '../../shared/ballot';
+import type { CommandResult } from '../../shared/commands/results';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { Message } from '../log/messages';

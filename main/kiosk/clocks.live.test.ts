@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Clock, findClockLibrary } from '../../e2e/harness/clock';
 import { Site } from '../../e2e/harness/site';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { ShowResponse } from '../../shared/api/responses';
 import { skipBecause } from '../../shared/testing/skip';
 
 const HOUR_S = 3_600;

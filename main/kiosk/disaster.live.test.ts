@@ -2,9 +2,8 @@ import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
-import type { Response } from '../../shared/api/responses';
+import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { ShowResponse } from '../../shared/commands/show';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
 

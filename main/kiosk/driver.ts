@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Command } from '../../shared/commands';
-import type { RequestId } from '../../shared/commands/fields';
 import type { FencesByKind } from '../../shared/domain/fences';
+import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../engine';
 import type { History } from '../history/history';

@@ -4,8 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import { freePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 
 /** Members change and move while a site of real kiosks sells. */

@@ -4,8 +4,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Namespace } from '../../e2e/harness/namespace';
 import { PROGRAMS } from '../../e2e/harness/process';
 import { Site } from '../../e2e/harness/site';
+import type { ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { ShowResponse } from '../../shared/commands/show';
 import type { StatusResponse } from '../../shared/commands/status';
 import { skipBecause } from '../../shared/testing/skip';
 

@@ -2,8 +2,7 @@ import { cp, lstat, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
-import type { Response } from '../../shared/api/responses';
-import type { ShowResponse } from '../../shared/commands/show';
+import type { Response, ShowResponse } from '../../shared/api/responses';
 
 /** Who can link with a running site, and what other users of the machine can read. */
 

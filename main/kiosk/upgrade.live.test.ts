@@ -5,14 +5,13 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { PROGRAMS } from '../../e2e/harness/process';
 import type { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
+import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { ShowResponse } from '../../shared/commands/show';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { APP_VERSION } from '../../shared/version';
 import { unwrap } from '../cli/command';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
+import { APP_VERSION } from '../version';
 import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
@@ -38,7 +37,7 @@ afterEach(() => site.remove());
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function nextRelease(folder: string): Promise<string> {
   await bundle(folder, [
-    ['shared/version.ts', `'${APP_VERSION}'`, `'${NEXT.app}'`],
+    ['main/version.ts', `'${APP_VERSION}'`, `'${NEXT.app}'`],
     ['shared/constants.ts', `COMMANDS_VERSION = ${COMMANDS_VERSION};`, `COMMANDS_VERSION = ${NEXT.commands};`],
     ['main/kiosk/timing.ts', 'SNAPSHOT_SLOTS = 4_096', 'SNAPSHOT_SLOTS = 100'],
     ['shared/commands/payment.ts', "{ op: z.literal('payment'),", "{ op: z.literal('payment'), note: z.string().optional(),"],

@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Ballot, Slot } from '../../shared/ballot';
+import type { CommandResult } from '../../shared/commands/results';
 import type { Value } from './values';
 
 /** One applied entry of the log, with what came of it. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { holdSchema } from '../../shared/commands/fields';
 import { clerkNameSchema, permissionsSchema, pinHashSchema } from '../../shared/domain/clerks';
+import { holdSchema } from '../../shared/domain/events';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
 import { categorySchema, eventSchema, localitySchema, nameIdSchema } from '../../shared/domain/site';

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema } from '../../shared/ballot';
 import { type Command, commandSchema } from '../../shared/commands';
 import { change } from '../../shared/commands/change';
-import { requestIdSchema } from '../../shared/commands/fields';
 import { heldBackSchema } from '../../shared/commands/recover';
+import { requestIdSchema } from '../../shared/domain/ids';
 import { eventSchema, hostSchema, localitySchema, portSchema } from '../../shared/domain/site';
 import * as paxos from '../paxos';
 

@@ -3,7 +3,7 @@ import type { EventEmitter } from 'node:events';
 import { Bonjour } from 'bonjour-service';
 import { kioskIdSchema } from '../../shared/ballot';
 import type { KioskSpec } from '../../shared/domain/site';
-import { withTimeout } from '../../shared/timeout';
+import { withTimeout } from '../timeout';
 import { isLoopback } from './addresses';
 import type { PeerAddress } from './index';
 

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { withTimeout } from '../../shared/timeout';
+import { withTimeout } from '../timeout';
 import { NAME_TIMEOUT_MS } from './settings';
 
 /** Resolves host names. If the name service fails, the last result is used. */

@@ -1,8 +1,8 @@
 import type { KeyObject } from 'node:crypto';
-import { APP_VERSION } from '../../shared/version';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
+import { APP_VERSION } from '../version';
 import { HistoryError, mayReplace, writeExport } from './exportFile';
 import type { KioskLocation } from './location';
 import { readOfflineSales } from './offlineSales';

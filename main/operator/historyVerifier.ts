@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import type { LogEntryView } from '../../shared/api/log';
-import type { CommandResult } from '../../shared/api/responses';
 import { ballotSchema, type Slot } from '../../shared/ballot';
-import { entryLine } from '../../shared/commands/output';
+import type { CommandResult } from '../../shared/commands/results';
 import { heldIn } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
-import { canonicalJson } from '../../shared/hash';
+import { entryLine } from '../client/format';
+import { canonicalJson } from '../hash';
 import { logEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { valueSchema } from '../log/values';

@@ -1,5 +1,5 @@
 import type { Ballot, KioskId } from '../../shared/ballot';
-import { canonicalJson } from '../../shared/hash';
+import { canonicalJson } from '../hash';
 import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';

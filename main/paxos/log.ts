@@ -1,6 +1,6 @@
 import { type Ballot, type Slot, sameBallot } from '../../shared/ballot';
-import { canonicalJson } from '../../shared/hash';
 import { invariant } from '../../shared/invariant';
+import { canonicalJson } from '../hash';
 import { Configurations, type MembershipEntry, toMembershipEntry } from './configurations';
 import type { Entry, Value } from './values';
 

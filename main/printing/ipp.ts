@@ -1,7 +1,7 @@
 import http from 'node:http';
 import os from 'node:os';
 import type { Group, Response } from '@sealsystems/ipp';
-import { withTimeout } from '../../shared/timeout';
+import { withTimeout } from '../timeout';
 
 /**
  * A local spooler either responds at once or hangs: in old versions of CUPS, one slow client blocks all others (CVE-2025-58436). So each

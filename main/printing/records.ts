@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { PAPERS, type PrintChoice, type PrintJobView } from '../../shared/api/printing';
-import { saleIdSchema } from '../../shared/commands/fields';
+import { saleIdSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { appError, MESSAGE_CODES } from '../../shared/i18n/messages';
 import { Collection } from '../storage/collection';

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import type { SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { SaleView } from '../../shared/api/service';
-import { saleIdSchema } from '../../shared/commands/fields';
 import type { CodeCheck } from '../../shared/domain/codes';
+import { saleIdSchema } from '../../shared/domain/ids';
 import { SaleMatcher, type Tickets } from '../tickets';
 
 /** How many rows are searched per turn of the event loop. That takes a millisecond or two. */

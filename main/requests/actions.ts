@@ -6,7 +6,7 @@ import { DELAYED_MS } from '../../shared/api/actions';
 import { commandView } from '../../shared/api/log';
 import type { ProgressResponse, Reason, Refusal, Response } from '../../shared/api/responses';
 import { type Command, commandSchema } from '../../shared/commands';
-import type { RequestId } from '../../shared/commands/fields';
+import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';

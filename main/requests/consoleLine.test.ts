@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
-import { formatResponse } from '../../shared/commands/output';
-import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../shared/commands/show';
+import type { Response, ShowResponse } from '../../shared/api/responses';
+import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
+import { formatResponse } from '../client/format';
 import { runLine } from './consoleLine';
 
 const APPLIED = 25_000;

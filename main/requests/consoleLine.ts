@@ -1,10 +1,10 @@
+import { parseLine } from '../../shared/api/commandLine';
 import type { ConsoleOutput } from '../../shared/api/ipc';
 import type { Request } from '../../shared/api/requests';
-import type { ProgressResponse, Response } from '../../shared/api/responses';
-import { parseLine } from '../../shared/commands/commandLine';
-import { formatResponse, progressText } from '../../shared/commands/output';
-import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../shared/commands/show';
+import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/responses';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { messageFields } from '../../shared/i18n/messages';
+import { formatResponse, progressText } from '../client/format';
 import { showWhole } from '../client/show';
 
 type Execute = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response>;

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { OpenSalesView } from '../../shared/api/ipc';
-import { asksClerk, type ElsewhereSale, isOnItsWay, type PrintJobView } from '../../shared/api/printing';
+import type { ElsewhereSale, OpenSalesView } from '../../shared/api/ipc';
+import { asksClerk, isOnItsWay, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';

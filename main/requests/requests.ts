@@ -1,10 +1,10 @@
 import path from 'node:path';
+import { HELP_TEXT } from '../../shared/api/commandLine';
 import { isChanging, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { HELP_TEXT } from '../../shared/commands/commandLine';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';

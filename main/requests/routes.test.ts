@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, expectTypeOf, it } from 'vitest';
 import { activeClerk } from '../../shared/api/access';
+import { DEFAULT_SETTINGS, EMPTY_TILL } from '../../shared/api/defaults';
 import type { RouteArgument, RouteTable, WindowMode } from '../../shared/api/ipc';
 import type { SessionView } from '../../shared/api/session';
-import { DEFAULT_SETTINGS, EMPTY_TILL, PERMISSIONS, type Permission } from '../../shared/constants';
+import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
 import { electron, reset, world } from '../window/testing/electron';
 import { createRouter } from './router';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PAPERS, PRINT_ANSWERS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
@@ -9,8 +10,8 @@ import { signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
-import { requestIdSchema, saleIdSchema, ticketsSchema } from '../../shared/commands/fields';
-import { EMPTY_TILL } from '../../shared/constants';
+import { ticketsSchema } from '../../shared/commands/fields';
+import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { appError } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';

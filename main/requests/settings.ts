@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { z } from 'zod';
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
-import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { Collection } from '../storage/collection';
 
 /** The window's settings in their own datastore. If it can't be read, the defaults count. */

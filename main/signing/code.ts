@@ -1,6 +1,6 @@
 import { createHash, type KeyObject, sign, verify } from 'node:crypto';
-import { saleIdSchema, saleSecretSchema } from '../../shared/commands/fields';
 import { CODE_PREFIX, type TicketCode } from '../../shared/domain/codes';
+import { saleIdSchema, saleSecretSchema } from '../../shared/domain/ids';
 import { nameIdSchema } from '../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';

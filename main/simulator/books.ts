@@ -1,13 +1,14 @@
-import type { CommandResult, SoldItem } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { EventAction } from '../../shared/commands/event';
-import type { RequestId } from '../../shared/commands/fields';
 import type { HoldCommand, HoldResult } from '../../shared/commands/hold';
 import type { PaymentResult } from '../../shared/commands/payment';
+import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand, VoidResult } from '../../shared/commands/void';
+import type { RequestId } from '../../shared/domain/ids';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
+import type { SoldItem } from '../../shared/domain/sales';
 import { demand } from './violation';
 
 interface SoldSale {

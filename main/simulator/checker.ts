@@ -1,8 +1,8 @@
-import type { CommandResult } from '../../shared/api/responses';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { canonicalJson } from '../../shared/hash';
+import type { CommandResult } from '../../shared/commands/results';
 import type { Outcome } from '../engine';
+import { canonicalJson } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';

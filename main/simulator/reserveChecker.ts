@@ -1,7 +1,7 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { LendCommand, LendResult } from '../../shared/commands/lend';
+import type { CommandResult } from '../../shared/commands/results';
 import type { Report } from '../../shared/commands/settle';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
 import type { Message } from '../log/messages';

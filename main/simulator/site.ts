@@ -1,4 +1,3 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { AdmitCommand } from '../../shared/commands/admit';
@@ -12,6 +11,7 @@ import type { HoldCommand } from '../../shared/commands/hold';
 import type { ImportCommand } from '../../shared/commands/import';
 import type { PaymentCommand } from '../../shared/commands/payment';
 import type { PrintCommand } from '../../shared/commands/print';
+import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { VoidCommand } from '../../shared/commands/void';
 import type { WriteOffCommand } from '../../shared/commands/writeOff';

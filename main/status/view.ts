@@ -1,13 +1,13 @@
-import type { EventState } from '../../shared/api/responses';
 import type { CertificateView, Connection, KioskOnScreen, KioskView, NotSelling } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { formatBallot, type KioskId } from '../../shared/ballot';
+import type { EventState } from '../../shared/domain/events';
 import type { KioskSpec, Locality, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, notSellingText, toEnglish } from '../../shared/i18n/messages';
-import { APP_VERSION } from '../../shared/version';
 import type { EngineView } from '../engine';
 import type { Member } from '../log/values';
 import type { Addresses } from '../mesh/addresses';
+import { APP_VERSION } from '../version';
 import type { ChosenPrinters } from './chosenPrinters';
 
 /** The runtime of this kiosk. */

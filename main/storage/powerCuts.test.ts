@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { type Ballot, compareBallots, type Slot } from '../../shared/ballot';
-import { canonicalJson } from '../../shared/hash';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
+import { canonicalJson } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord, PersistedState } from '../log/journal';
 import type { Snapshot, SnapshotPart } from '../log/snapshot';

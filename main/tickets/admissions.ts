@@ -1,4 +1,4 @@
-import type { Admission } from '../../shared/api/responses';
+import type { Admission } from '../../shared/domain/sales';
 import { RequestIndex } from './requestIndex';
 import { RowReader, Rows, RowWriter } from './rows';
 

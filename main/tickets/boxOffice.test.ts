@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import type { GateAction } from '../../shared/commands/admit';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
+import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/gate';

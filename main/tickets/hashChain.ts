@@ -1,6 +1,6 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
-import { canonicalJson, hashText } from '../../shared/hash';
+import type { CommandResult } from '../../shared/commands/results';
+import { canonicalJson, hashText } from '../hash';
 import type { Value } from '../log/values';
 
 /** The state hash before slot 1. */

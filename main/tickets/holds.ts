@@ -1,4 +1,4 @@
-import type { Hold } from '../../shared/commands/fields';
+import type { Hold } from '../../shared/domain/events';
 import { parseTime } from '../../shared/domain/eventTimes';
 
 /** The tickets of one event that are held for customers. A hold is only a count: numbers are assigned when the tickets are sold. */

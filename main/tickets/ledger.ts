@@ -1,10 +1,10 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Command } from '../../shared/commands';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
 import type { ConfirmCommand } from '../../shared/commands/confirm';
-import type { RequestId } from '../../shared/commands/fields';
 import type { PrintCommand } from '../../shared/commands/print';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';

@@ -1,5 +1,4 @@
-import type { EventState } from '../../shared/api/responses';
-import type { Hold } from '../../shared/commands/fields';
+import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, isOver, salesEndTime } from '../../shared/domain/eventTimes';
 import type { CategorySpec, EventSpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';

@@ -1,5 +1,5 @@
-import type { Hold } from '../../shared/commands/fields';
 import type { HeldBack } from '../../shared/commands/recover';
+import type { Hold } from '../../shared/domain/events';
 import { byDate } from '../../shared/domain/eventTimes';
 import type { Pool } from './pool';
 

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CommandResult, SoldItem } from '../../shared/api/responses';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
+import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { Gate } from '../../shared/domain/gate';
+import type { SoldItem } from '../../shared/domain/sales';
 import type { EventSpec } from '../../shared/domain/site';
 import { type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';

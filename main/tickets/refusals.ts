@@ -1,6 +1,6 @@
-import type { AppliedReason, CommandResult } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { findLoggedDefinition } from '../../shared/commands';
+import type { AppliedReason, CommandResult } from '../../shared/commands/results';
 import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Pool } from './pool';
 import { type Sale, saleId } from './sales';

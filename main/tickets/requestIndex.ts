@@ -1,4 +1,4 @@
-import type { RequestId } from '../../shared/commands/fields';
+import type { RequestId } from '../../shared/domain/ids';
 
 /** The ids are spread over 256 tables by the high bits of their hashes. Each table grows by itself, so that one step moves few ids. */
 const TABLES_BITS = 8;

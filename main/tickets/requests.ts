@@ -1,8 +1,8 @@
-import type { CommandResult } from '../../shared/api/responses';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import { invariant } from '../../shared/invariant';
 import { cancelledBuy, reused, withdrawn } from './refusals';
 import { RequestIndex } from './requestIndex';

@@ -1,11 +1,12 @@
-import type { CommandResult, SoldItem } from '../../shared/api/responses';
 import type { SaleStatus, SaleView, TicketState } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { Paid } from '../../shared/domain/payment';
 import type { Marks, ReserveSale } from '../../shared/domain/reserves';
+import type { SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaid } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';

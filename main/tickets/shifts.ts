@@ -1,9 +1,9 @@
-import type { CommandResult, Counted } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
-import type { ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
+import type { Counted, ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
 import type { Takings } from '../../shared/domain/takings';
 import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../log/snapshot';

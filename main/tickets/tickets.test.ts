@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { CommandResult } from '../../shared/api/responses';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
+import type { CommandResult } from '../../shared/commands/results';
 import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';

@@ -1,9 +1,10 @@
-import type { CommandResult, EventState } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import { type Command, findLoggedDefinition } from '../../shared/commands';
 import type { BuyItem } from '../../shared/commands/buy';
-import type { RequestId } from '../../shared/commands/fields';
+import type { CommandResult } from '../../shared/commands/results';
+import type { EventState } from '../../shared/domain/events';
+import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import type * as Electron from 'electron';
-import { TimeoutError, withTimeout } from '../../shared/timeout';
+import { TimeoutError, withTimeout } from '../timeout';
 
 // An `import` would load all of Electron's modules, which takes 20 ms of the start. This way each is loaded when first used.
 const electron = createRequire(import.meta.url)('electron') as typeof Electron;

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import Datastore from 'nedb-promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { DEFAULT_SETTINGS } from '../../shared/constants';
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { Records } from '../printing/records';
 import { job } from '../printing/testing/job';
 import { SettingsFile } from '../requests/settings';

@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserWindow } from 'electron';
-import { withTimeout } from '../../shared/timeout';
 import { writeDurably } from '../storage/files';
+import { withTimeout } from '../timeout';
 
 /** The first picture is taken when the kiosk sells, or after this time. */
 const FIRST_PICTURE_MS = 10_000;

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { chosenPrinter, isOnItsWay } from '../../shared/api/printing';
-import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
 import { appError } from '../../shared/i18n/messages';

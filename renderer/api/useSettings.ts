@@ -1,5 +1,5 @@
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { Settings } from '../../shared/api/settings';
-import { DEFAULT_SETTINGS } from '../../shared/constants';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { setLanguage } from '../messages';
 import { notify } from './call';

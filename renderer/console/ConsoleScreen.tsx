@@ -1,6 +1,6 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
+import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/api/commandLine';
 import type { KioskView } from '../../shared/api/service';
-import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/commands/commandLine';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';

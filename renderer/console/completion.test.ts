@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COMMAND_OPTIONS } from '../../shared/commands/commandLine';
+import { COMMAND_OPTIONS } from '../../shared/api/commandLine';
 import { complete, type Vocabulary } from './completion';
 
 const words: Vocabulary = {

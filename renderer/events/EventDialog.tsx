@@ -1,7 +1,7 @@
 import { CalendarX, Plus, X } from 'lucide-react';
 import { useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
 import { byDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { toast } from '../features/Toast';

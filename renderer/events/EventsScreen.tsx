@@ -1,8 +1,8 @@
 import { CalendarPlus, CircleSlash, Pencil, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
+import type { EventState } from '../../shared/domain/events';
 import { byDate, eventPhase, isOver, type Phase } from '../../shared/domain/eventTimes';
 import { heldIn } from '../../shared/domain/holds';
 import { useNow } from '../api/clock';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/api/responses';
 import { eventActionSchema } from '../../shared/commands/event';
+import type { EventState } from '../../shared/domain/events';
 import { type EventForm, toEventAction, toEventForm } from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };

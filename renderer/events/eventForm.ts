@@ -1,7 +1,7 @@
-import type { EventState } from '../../shared/api/responses';
 import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
 import { isoAtSite, localInput } from '../../shared/domain/day';
+import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { parseMoney, plainMoney } from '../../shared/domain/money';
 import type { CategorySpec, SiteFile } from '../../shared/domain/site';

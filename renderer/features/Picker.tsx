@@ -1,4 +1,4 @@
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { byDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';

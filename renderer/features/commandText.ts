@@ -1,9 +1,9 @@
 import type { ClerkActionView, CommandView, ResultView } from '../../shared/api/log';
-import type { EventState } from '../../shared/api/responses';
 import type { EventAction } from '../../shared/commands/event';
 import type { HoldAction } from '../../shared/commands/hold';
 import type { Report } from '../../shared/commands/settle';
 import type { ShiftAction } from '../../shared/commands/shift';
+import type { EventState } from '../../shared/domain/events';
 import type { Numbers } from '../../shared/domain/reserves';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeNote } from '../../shared/i18n/reserveText';

@@ -1,5 +1,5 @@
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
 import { salesEndTime } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 

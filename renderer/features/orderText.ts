@@ -1,4 +1,4 @@
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
 

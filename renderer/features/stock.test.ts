@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { eventsOnSale } from './stock';
 
 function event(id: string, starts?: string): EventState {

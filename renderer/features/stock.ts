@@ -1,4 +1,4 @@
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { byDate, isOver } from '../../shared/domain/eventTimes';
 
 /** Below this number, or this share of the capacity, a warning is shown. */

@@ -1,6 +1,6 @@
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { dayRange } from '../../shared/domain/day';
+import type { EventState } from '../../shared/domain/events';
 import { isOnDay } from '../../shared/domain/gate';
 import { useNow } from '../api/clock';
 import { ALL, eventOptions, Picker } from '../features/Picker';

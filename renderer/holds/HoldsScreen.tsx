@@ -1,8 +1,7 @@
 import { BookmarkPlus } from 'lucide-react';
 import { useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import type { Hold } from '../../shared/commands/fields';
+import type { EventState, Hold } from '../../shared/domain/events';
 import { parseTime } from '../../shared/domain/eventTimes';
 import { useAction } from '../features/useAction';
 import { singleTap } from '../input/touch';

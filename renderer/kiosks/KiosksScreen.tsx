@@ -105,7 +105,7 @@ function AddForm({ blocked, change }: { blocked: boolean; change: ChangeControll
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     // The console's parser checks the input. It is large, so it is loaded when needed.
-    const { parseLine } = await import('../../shared/commands/commandLine');
+    const { parseLine } = await import('../../shared/api/commandLine');
     const parsed = parseLine(`add_kiosk ${id} ${address}`, NO_CURRENCY);
     if (parsed?.ok === true && parsed.request.op === 'add_kiosk') change.run(parsed.request);
     else change.refuse(isKioskId(Number(id.trim())) ? messages.kiosks.badAddress : messages.kiosks.badId);

@@ -1,6 +1,6 @@
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -1,6 +1,7 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { asksClerk, type ElsewhereSale, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/api/printing';
+import type { ElsewhereSale } from '../../shared/api/ipc';
+import { asksClerk, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
 import { UnprintedRow } from '../features/UnprintedRow';

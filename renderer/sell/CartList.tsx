@@ -1,7 +1,6 @@
 import { X } from 'lucide-react';
 import { useRef } from 'react';
-import type { EventState } from '../../shared/api/responses';
-import type { Hold } from '../../shared/commands/fields';
+import type { EventState, Hold } from '../../shared/domain/events';
 import { lineText } from '../features/orderText';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';

@@ -1,5 +1,5 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { eventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { canBeSold, type Stock, stockLevel } from '../features/stock';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
 import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { isOffline, localEvents } from '../features/offline';

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { inCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

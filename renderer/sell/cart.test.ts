@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { type Cart, countsByEvent, countTickets, hasNewPrice, limitCart, lineQuantity, repriced, totalPrice, withLine } from './cart';
 
 const cart: Cart = [

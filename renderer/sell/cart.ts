@@ -1,5 +1,5 @@
-import type { EventState } from '../../shared/api/responses';
 import type { CartLine } from '../../shared/api/till';
+import type { EventState } from '../../shared/domain/events';
 
 /** The cart: one line per category, in the order they were added. */
 export type Cart = readonly CartLine[];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
+import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { localEvents } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';

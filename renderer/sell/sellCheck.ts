@@ -1,8 +1,7 @@
-import type { EventState } from '../../shared/api/responses';
 import type { Connection, KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
-import type { Hold } from '../../shared/commands/fields';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import type { EventState, Hold } from '../../shared/domain/events';
 import { inCoins } from '../../shared/domain/money';
 import { isOffline, unreachableTickets } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';

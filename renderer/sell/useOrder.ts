@@ -1,8 +1,7 @@
 import { useState } from 'react';
-import type { EventState } from '../../shared/api/responses';
+import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { Till } from '../../shared/api/till';
-import type { Hold } from '../../shared/commands/fields';
-import { EMPTY_TILL } from '../../shared/constants';
+import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
 import { cached, queryClient } from '../api/queries';

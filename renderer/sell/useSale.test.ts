@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { Reason, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import { type PendingSale, tillSchema } from '../../shared/api/till';
-import { EMPTY_TILL } from '../../shared/constants';
 import { afterChange, afterResponse, canBegin, reducedOffer, type SaleState, toPendingSale, toSold } from './useSale';
 
 const items = [{ event: 'demo', category: 'adult', n: 5, price: 1200 }];

@@ -1,9 +1,10 @@
 import { type ReactNode, useRef, useState } from 'react';
-import type { EventState, Refusal, Response } from '../../shared/api/responses';
+import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskOnScreen, KioskView, SaleView } from '../../shared/api/service';
 import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
+import type { EventState } from '../../shared/domain/events';
 import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
 import { replicationState } from '../features/members';

@@ -1,7 +1,6 @@
 import type { z } from 'zod';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { Access } from './access';
-import type { ElsewhereSale } from './printing';
 import type { SaleRef } from './service';
 
 /** The page calls all routes on one IPC channel, and receives pushed updates on the other. */
@@ -75,4 +74,10 @@ export interface Exported {
   readonly file: string;
   /** Number of lines without the header. */
   readonly rows: number;
+}
+
+/** An unprinted sale of another kiosk. */
+export interface ElsewhereSale extends SaleRef {
+  /** Its kiosk is not reachable from here. */
+  readonly away: boolean;
 }

@@ -1,7 +1,8 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import type { ClerkAction } from '../commands/clerk';
-import type { Admission, AppliedReason, CommandResult, SoldItem } from './responses';
+import type { AppliedReason, CommandResult } from '../commands/results';
+import type { Admission, SoldItem } from '../domain/sales';
 
 type Op = Command['op'];
 

@@ -1,5 +1,4 @@
 import type { LocalizedMessage } from '../i18n/messages';
-import type { SaleRef } from './service';
 
 /**
  * The state of a print job.
@@ -109,12 +108,6 @@ export interface PrintQueueView {
 export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
   const chosen = printers.find(({ name }) => name === choice.printer);
   return { label: choice.printer === null ? null : (chosen?.label ?? choice.printer), state: chosen?.state ?? 'none' };
-}
-
-/** An unprinted sale of another kiosk. */
-export interface ElsewhereSale extends SaleRef {
-  /** Its kiosk is not reachable from here. */
-  readonly away: boolean;
 }
 
 /**

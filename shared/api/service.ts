@@ -1,12 +1,15 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
+import type { Role } from '../commands/status';
+import type { EventState } from '../domain/events';
 import type { Paid } from '../domain/payment';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
+import type { SoldItem } from '../domain/sales';
 import type { BootstrapWait, LocalizedMessage, NotSelling } from '../i18n/messages';
 import type { LogEntryView } from './log';
 import type { ChosenPrinter } from './printing';
 import type { Request } from './requests';
-import type { EventState, ProgressResponse, Response, Role, SoldItem } from './responses';
+import type { ProgressResponse, Response } from './responses';
 import type { Approval, SessionView } from './session';
 
 /** Whether a kiosk can sell. While it is `starting`, it does not know yet which peers it can reach. */

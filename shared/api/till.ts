@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { requestIdSchema, saleIdSchema } from '../commands/fields';
 import { MAX_ITEMS_PER_BUY } from '../constants';
+import { requestIdSchema, saleIdSchema } from '../domain/ids';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
 

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import type { Gate } from '../domain/gate';
+import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { codeSchema, commandFields, requestFields, saleIdSchema, saleSecretSchema } from './fields';
+import { codeSchema, commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';
 
 const op = z.literal('admit');

@@ -1,12 +1,13 @@
 import { z } from 'zod';
-import type { SoldItem } from '../api/responses';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema, type Paid, type Payment, paymentSchema } from '../domain/payment';
+import type { SoldItem } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, recallFields, requestFields, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './fields';
+import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
 import { numeral, quoted } from './typedText';
 

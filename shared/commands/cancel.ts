@@ -1,8 +1,9 @@
 import { z } from 'zod';
-import type { SoldItem } from '../api/responses';
+import { type RequestId, requestIdSchema } from '../domain/ids';
+import type { SoldItem } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, Needed, ResponseTo } from './definition';
-import { commandFields, type RequestId, requestFields, requestIdSchema } from './fields';
+import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
 

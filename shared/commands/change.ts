@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
+import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import type { LoggedDefinition } from './definition';
-import { commandFields, type RequestId, recallFields, requestFields } from './fields';
+import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, notThat, ParseError, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
 

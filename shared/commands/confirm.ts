@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
+import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
+import { commandFields, namesItsPaper, paperFields, requestFields } from './fields';
 
 const fields = {
   op: z.literal('confirm'),

@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import type { Slot } from '../ballot';
 import type { Permission } from '../constants';
+import type { RequestId } from '../domain/ids';
 import type { NotDone } from '../i18n/messages';
-import type { RequestId } from './fields';
 
 /**
  * What a command from the window requires: a permission, any signed-in clerk, or the operator (for which a manager's PIN is not enough).

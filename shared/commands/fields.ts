@@ -1,18 +1,13 @@
 import { z } from 'zod';
 import { kioskIdSchema, slotSchema } from '../ballot';
-import { CODE_LETTERS_MAX, HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY, REQUEST_ID } from '../constants';
+import { CODE_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { clerkIdSchema } from '../domain/clerks';
+import { clerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 
 export const BUY_TIMEOUT_MS = 5_000;
 export const CHANGE_TIMEOUT_MS = 30_000;
 export const MAX_TIMEOUT_MS = 3_600_000;
-export const CLERK_MAX = 64;
-
-export const requestIdSchema = z.string().regex(REQUEST_ID, 'must be 1 to 64 of A-Z a-z 0-9 . _ : -');
-export type RequestId = string;
-
-const clerkSchema = z.string().min(1).max(CLERK_MAX);
 
 /** Fields of every request that is written to the log. */
 export const requestFields = {
@@ -37,22 +32,7 @@ export const commandFields = {
   approver: clerkIdSchema.optional(),
 };
 
-/** The id of a sale: the slot of its buy and its position in the batch, for example 12.1. */
-export const saleIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,15}$/, 'must be a sale as it was answered, for example 12.1');
-
-/** Tickets that are held for somebody. They have no numbers before they are sold. */
-export const holdSchema = z.strictObject({
-  /** The slot and position of the command that made the hold, as in a sale id. */
-  id: saleIdSchema,
-  n: z.int().min(1),
-  /** The name of the customer who will collect them. */
-  for: z.string().trim().min(1).max(HOLDER_LETTERS_MAX),
-  /** When unsold tickets return to the pool, as ISO 8601 with offset. */
-  until: z.iso.datetime({ offset: true }),
-});
-export type Hold = z.infer<typeof holdSchema>;
-
-export const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
+const anyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
 /** At least one ticket. */
 export const ticketsSchema = anyTicketsSchema.min(1);
 
@@ -66,20 +46,8 @@ export const namesItsPaper = [
   'name tickets, or ask for the receipt',
 ] as const;
 
-/** Shifts are numbered from 1, in the order of the log. */
-export const shiftNumberSchema = z.int().min(1).max(0xffff_ffff);
-
-/**
- * A random number in a buy and in the codes of its tickets. Somebody who steals a kiosk has the key that signs codes, but not the secrets
- * of later sales, and so can't forge their tickets.
- */
-export const saleSecretSchema = z.int().min(1).max(0xffff_ffff);
-
 /** The text of a ticket's QR code. */
 export const codeSchema = z.string().trim().min(1).max(CODE_LETTERS_MAX);
-
-/** The id of a reserve: the slot of its `lend` and its position in the batch. */
-export const reserveIdSchema = z.string().regex(/^[1-9]\d{0,15}\.[1-9]\d{0,2}$/, 'must be a reserve as status lists it, for example 12.1');
 
 /** Fields of a command that may have to recall reserves. */
 export const recallFields = {

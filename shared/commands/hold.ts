@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
+import { holdSchema } from '../domain/events';
+import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, holdSchema, recallFields, requestFields, saleIdSchema } from './fields';
+import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
 import { quoted } from './typedText';
 

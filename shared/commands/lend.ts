@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
+import { reserveIdSchema } from '../domain/ids';
 import { type Numbers, reserveSchema } from '../domain/reserves';
 import type { Applied, EntryDefinition } from './definition';
-import { commandFields, reserveIdSchema } from './fields';
+import { commandFields } from './fields';
 
 const command = z.strictObject({
   op: z.literal('lend'),

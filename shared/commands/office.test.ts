@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseLine } from '../api/commandLine';
 import { type Request, requestSchema } from '../api/requests';
-import { parseLine } from './commandLine';
 
 describe('the lines of a day in a box office', () => {
   it.each<[string, Request]>([

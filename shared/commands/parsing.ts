@@ -1,9 +1,10 @@
 import { kioskIdSchema } from '../ballot';
 import { CODE_LETTERS_MAX, MAX_CAPACITY } from '../constants';
+import { CLERK_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { parseMoney, plainMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
-import { CLERK_MAX, MAX_TIMEOUT_MS, requestIdSchema, saleIdSchema } from './fields';
+import { MAX_TIMEOUT_MS } from './fields';
 import { numeral, quoted } from './typedText';
 
 /** Options of all commands that change the state. */

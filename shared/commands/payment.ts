@@ -1,9 +1,10 @@
 import { z } from 'zod';
+import { saleIdSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { type Paid, paymentSchema } from '../domain/payment';
 import { paymentText } from './buy';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, requestFields, saleIdSchema } from './fields';
+import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, saleId, split, typedPayment } from './parsing';
 
 const fields = { op: z.literal('payment'), sale: saleIdSchema, payment: paymentSchema };

@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, namesItsPaper, paperFields, requestFields, saleIdSchema } from './fields';
+import { commandFields, namesItsPaper, paperFields, requestFields } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
 const request = z.strictObject({ ...fields, ...requestFields }).refine(...namesItsPaper);

@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { type RequestId, saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Definition } from './definition';
-import { type RequestId, requestFields, saleIdSchema, ticketsSchema } from './fields';
+import { requestFields, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, one, requestOptions, saleId, split } from './parsing';
 
 const request = z.strictObject({

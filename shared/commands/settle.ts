@@ -1,13 +1,14 @@
 import { z } from 'zod';
-import type { SoldItem } from '../api/responses';
 import { incarnationSchema } from '../ballot';
 import { RESERVES_VERSION } from '../constants';
+import { type RequestId, reserveIdSchema } from '../domain/ids';
 import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
+import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
 import { describeNote } from '../i18n/reserveText';
 import { ticketRanges } from '../i18n/ticketText';
 import type { Applied, EntryDefinition } from './definition';
-import { commandFields, type RequestId, reserveIdSchema } from './fields';
+import { commandFields } from './fields';
 
 const command = z.strictObject({
   op: z.literal('settle'),

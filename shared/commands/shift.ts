@@ -1,10 +1,11 @@
 import { z } from 'zod';
-import type { Counted } from '../api/responses';
 import { MAX_REASON_LETTERS } from '../constants';
+import { shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
+import type { Counted } from '../domain/shifts';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, requestFields, shiftNumberSchema } from './fields';
+import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, money, notThat, one, ParseError, requestOptions, split, whole } from './parsing';
 
 const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>

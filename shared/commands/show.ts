@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import type { LogEntryView } from '../api/log';
-import type { EventState } from '../api/responses';
 import { type KioskId, type Slot, slotSchema } from '../ballot';
+import type { EventState } from '../domain/events';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
@@ -21,7 +20,9 @@ const request = z.strictObject({
 });
 
 export type ShowRequest = z.infer<typeof request>;
-export interface ShowResponse {
+
+/** The response to `show` without its log entries. */
+export interface ShowSummary {
   readonly ok: true;
   readonly op: 'show';
   readonly confirmed: boolean;
@@ -37,7 +38,6 @@ export interface ShowResponse {
     readonly reserves?: readonly ReserveView[];
     readonly alarms?: readonly string[];
   };
-  readonly log: readonly LogEntryView[];
   readonly firstSlot: Slot;
   /** Where the next page begins, if there is one. */
   readonly nextSlot?: Slot;
@@ -62,7 +62,7 @@ export const show = {
     };
   },
   /** Formats only the first line. `showLines` adds the log entries. */
-  formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowResponse): string {
+  formatResponse({ state: { events, members, leader, applied }, confirmed, ageSeconds = 0 }: ShowSummary): string {
     const pools = events
       .map(
         (event) =>

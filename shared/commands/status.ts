@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { Role } from '../api/responses';
 import type { Incarnation, KioskId, Slot } from '../ballot';
 import type { OwnReserve, ReserveView } from '../domain/reserves';
 import { reserveLine } from '../i18n/reserveText';
@@ -73,3 +72,5 @@ export const status = {
     return lines.join('\n');
   },
 } as const satisfies Definition;
+
+export type Role = 'leader' | 'follower' | 'candidate' | 'learner' | 'founding' | 'removed' | 'faulty';

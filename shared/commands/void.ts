@@ -1,13 +1,14 @@
 import { z } from 'zod';
-import type { SoldItem } from '../api/responses';
 import { MAX_CAPACITY, MAX_REASON_LETTERS, MAX_TICKETS_PER_BUY } from '../constants';
+import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
+import type { SoldItem } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, requestFields, saleIdSchema, shiftNumberSchema, ticketsSchema } from './fields';
+import { commandFields, requestFields, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, name, ParseError, requestOptions, saleId, split, whole } from './parsing';
 import { quoted } from './typedText';
 

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE, RESERVES_VERSION } from '../constants';
+import { reserveIdSchema } from '../domain/ids';
 import type { Numbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { numbersText } from '../i18n/reserveText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, requestFields, reserveIdSchema } from './fields';
+import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';
 
 const fields = {

@@ -1,4 +1,4 @@
-import type { Hold } from '../commands/fields';
+import type { Hold } from './events';
 
 /** How many tickets of an event are held for somebody. */
 export function heldIn({ holds = [] }: { readonly holds?: readonly Hold[] }): number {

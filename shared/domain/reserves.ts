@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../ballot';
-import { commandFields, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../commands/fields';
 import { MAX_CAPACITY, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { clerkSchema, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './ids';
 import { PAYMENT_KINDS } from './money';
 import { centsSchema } from './payment';
 import { categorySchema, nameIdSchema } from './site';
@@ -50,9 +50,9 @@ export const reserveSaleSchema = z.strictObject({
   sale: saleIdSchema,
   requestId: requestIdSchema,
   kiosk: kioskIdSchema,
-  clerk: commandFields.clerk,
+  clerk: clerkSchema,
   /** The time of the sale in ms since 1970, by that kiosk's best estimate. */
-  at: commandFields.at,
+  at: z.int().min(0),
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
@@ -137,7 +137,7 @@ export function ledgerFault({ records, counted, original, journalIsCurrent }: Fo
 const sale = saleIdSchema;
 
 /** A conflict or change that was found when an offline sale was reported. `describeNote` makes a message of it. */
-export const noteSchema = z.discriminatedUnion('kind', [
+const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
   /** The same request also made another sale. `replaced` means that the other was this kiosk's abandoned attempt, and is now cancelled. */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),

@@ -52,3 +52,12 @@ export interface ShiftView {
     readonly reportedSince?: SumsByKind;
   } | null;
 }
+
+/** The result of closing a shift, in cents. */
+export interface Counted {
+  /** The number of the Z report. These numbers are consecutive across the whole site. */
+  readonly z: number;
+  readonly expected: number;
+  readonly counted: number;
+  readonly difference: number;
+}

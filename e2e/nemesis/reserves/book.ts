@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
-import type { RequestId } from '../../../shared/commands/fields';
 import type { ReportedSale } from '../../../shared/commands/settle';
+import type { RequestId } from '../../../shared/domain/ids';
 import type { Numbers } from '../../../shared/domain/reserves';
 import type { Findings } from '../findings';
 import type { LogEntryView, LoggedCommand } from '../logJson';

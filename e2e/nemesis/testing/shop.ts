@@ -1,8 +1,9 @@
 import type { Member, Value } from '../../../main/log/values';
 import { ALPHA } from '../../../main/paxos';
 import { Tickets } from '../../../main/tickets';
-import type { CommandResult, Response } from '../../../shared/api/responses';
+import type { Response } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { EventSpec } from '../../../shared/domain/site';
 import { LOCALITY } from '../../../shared/testing/locality';
 import type { CommandCall, Shown } from '../history';

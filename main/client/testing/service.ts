@@ -1,10 +1,10 @@
 import { EventEmitter, once } from 'node:events';
+import { HELP_TEXT } from '../../../shared/api/commandLine';
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
-import type { ProgressResponse, Response } from '../../../shared/api/responses';
+import type { ProgressResponse, Response, ShowResponse } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
-import { HELP_TEXT } from '../../../shared/commands/commandLine';
-import { SHOW_ENTRIES_MAX, type ShowResponse } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
 import { soldResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;

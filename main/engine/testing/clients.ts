@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { Outcome } from '../effects';
 import { PendingRequests } from '../pendingRequests';
 import { ENGINE_RULES } from '../rules';

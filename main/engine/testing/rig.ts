@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import { type Command, commandSchema } from '../../../shared/commands';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { LedgerRecord } from '../../../shared/domain/reserves';
 import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';

@@ -3,9 +3,8 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { Site } from '../../../e2e/harness/site';
+import type { ShowResponse } from '../../../shared/api/responses';
 import type { RefundsResponse } from '../../../shared/commands/refunds';
-import type { ShowResponse } from '../../../shared/commands/show';
-import { APP_VERSION } from '../../../shared/version';
 import { createAuthority } from '../../site/authority';
 import { writeAuthority } from '../../site/create';
 import { highWaterMarkFolder } from '../../site/folders';
@@ -13,6 +12,7 @@ import { renewSite } from '../../site/renew';
 import { ticketPublicFile } from '../../site/ticketKeys';
 import { ensureAnchor } from '../../storage/anchor';
 import { writeDurably } from '../../storage/files';
+import { APP_VERSION } from '../../version';
 
 /** Data that earlier releases wrote, and the program of the last one. `releases/README.md` says how they are made. */
 

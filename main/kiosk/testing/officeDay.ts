@@ -1,9 +1,9 @@
 import type { Site } from '../../../e2e/harness/site';
+import { parseLine } from '../../../shared/api/commandLine';
 import type { Request } from '../../../shared/api/requests';
 import type { OkResponse } from '../../../shared/commands';
 import { changesState } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
-import { parseLine } from '../../../shared/commands/commandLine';
 import type { ResponseTo } from '../../../shared/commands/definition';
 import type { HoldResult } from '../../../shared/commands/hold';
 import { encodeTicket, saleSecret } from './codes';

@@ -1,8 +1,8 @@
 import path from 'node:path';
-import { TimeoutError, withTimeout } from '../../../shared/timeout';
 import { dataFolder } from '../../site/folders';
 import { findKiosk, loadBundle, loadSite } from '../../site/load';
 import { renewal } from '../../site/remedies';
+import { TimeoutError, withTimeout } from '../../timeout';
 import { bad, type Check, checkCertificate, checkData, checkLedger, checkRuntime, checkSpace, checkSpeed, good } from './checks';
 import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';

@@ -5,7 +5,6 @@ import os from 'node:os';
 import type { PrinterState } from '../../../shared/api/printing';
 import type { StatusResponse } from '../../../shared/commands/status';
 import { certificateName, type KioskSpec, type SiteFile } from '../../../shared/domain/site';
-import { withTimeout } from '../../../shared/timeout';
 import { findEndpoint } from '../../client/address';
 import { Connection } from '../../client/connection';
 import { isLoopback, listenHost } from '../../mesh/addresses';
@@ -13,6 +12,7 @@ import { certificateFault, isCertificateFault } from '../../mesh/refusals';
 import { CupsSpooler, type Spooler } from '../../printing';
 import type { Bundle } from '../../site/load';
 import { isInstalled, ownCommand } from '../../site/remedies';
+import { withTimeout } from '../../timeout';
 import { bad, type Check, good, warning } from './checks';
 
 const LOCAL_HOST = '127.0.0.1';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
-import { formatResponse } from '../../../shared/commands/output';
+import { formatResponse } from '../../client/format';
 import { Tickets } from '../../tickets';
 import { batch, bootstrap, buy, event } from '../../tickets/fixtures';
 import { refunds } from './refunds';

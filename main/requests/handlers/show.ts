@@ -1,5 +1,6 @@
 import type { LogEntryView } from '../../../shared/api/log';
-import { SHOW_ENTRIES_MAX, type ShowRequest, type ShowResponse } from '../../../shared/commands/show';
+import type { ShowResponse } from '../../../shared/api/responses';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import { byDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';

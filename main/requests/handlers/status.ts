@@ -1,9 +1,9 @@
 import { formatBallot } from '../../../shared/ballot';
 import type { StatusResponse } from '../../../shared/commands/status';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { APP_VERSION } from '../../../shared/version';
 import { currentReserves } from '../../status/reserveViews';
 import { RUNTIME } from '../../status/view';
+import { APP_VERSION } from '../../version';
 import type { HandlerDeps } from './submitter';
 
 export function status(deps: HandlerDeps): StatusResponse {

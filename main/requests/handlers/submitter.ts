@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import type { CommandResult, Refusal, Response } from '../../../shared/api/responses';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
 import type { ChangeCommand } from '../../../shared/commands/change';
 import { BUY_TIMEOUT_MS } from '../../../shared/commands/fields';
+import type { CommandResult } from '../../../shared/commands/results';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { localized, type MessageFields, messageFields, type NotDone, toMessageFields } from '../../../shared/i18n/messages';

@@ -1,5 +1,5 @@
+import { EMPTY_TILL } from '../../../shared/api/defaults';
 import type { RouteArgument } from '../../../shared/api/ipc';
-import { EMPTY_TILL } from '../../../shared/constants';
 import type { AssistantRoutes } from '../../window/setup/firstStart';
 import type { KioskRoutes } from '../routes';
 

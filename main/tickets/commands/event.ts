@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import type { EventCommand } from '../../../shared/commands/event';
+import type { CommandResult } from '../../../shared/commands/results';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { messageFields } from '../../../shared/i18n/messages';

@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { Locality } from '../../../shared/domain/site';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';

@@ -1,5 +1,5 @@
 import type { Command } from '../../../shared/commands';
-import { canonicalJson } from '../../../shared/hash';
+import { canonicalJson } from '../../hash';
 import { admit } from './admit';
 import { buy } from './buy';
 import { change } from './change';

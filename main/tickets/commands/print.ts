@@ -1,6 +1,6 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import type { ConfirmCommand } from '../../../shared/commands/confirm';
 import type { PrintCommand } from '../../../shared/commands/print';
+import type { CommandResult } from '../../../shared/commands/results';
 import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import type { PrintTable } from '../sales';

@@ -1,10 +1,10 @@
-import type { CommandResult } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CancelCommand } from '../../../shared/commands/cancel';
-import type { RequestId } from '../../../shared/commands/fields';
+import type { CommandResult } from '../../../shared/commands/results';
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_MS } from '../../../shared/constants';
+import type { RequestId } from '../../../shared/domain/ids';
 import { computeRefund, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';

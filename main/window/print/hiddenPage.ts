@@ -1,6 +1,6 @@
 import type { WebContents } from 'electron';
 import { appError } from '../../../shared/i18n/messages';
-import { withTimeout } from '../../../shared/timeout';
+import { withTimeout } from '../../timeout';
 import { BrowserWindow } from '../electron';
 import { killPage } from '../pageWatchdog';
 import { PAGE_PREFERENCES } from '../security';

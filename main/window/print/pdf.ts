@@ -1,8 +1,8 @@
 import type { BrowserWindow, WebContents } from 'electron';
 import { appError } from '../../../shared/i18n/messages';
-import { withTimeout } from '../../../shared/timeout';
 import { log } from '../../kiosk/failStop';
 import type { DocumentPrinter } from '../../printing';
+import { withTimeout } from '../../timeout';
 import { HiddenPage, loadBlank } from './hiddenPage';
 import { documentHtml, pagesHtml } from './pageHtml';
 

@@ -1,6 +1,6 @@
 import type { WebContents, WebContentsPrintOptions } from 'electron';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { withTimeout } from '../../../shared/timeout';
+import { withTimeout } from '../../timeout';
 import { pagesHtml } from './pageHtml';
 import { type PrintingPage, SystemSpooler } from './systemSpooler';
 

@@ -1,9 +1,9 @@
 import type { PrinterInfo, WebContents, WebContentsPrintOptions } from 'electron';
 import type { Paper, PrinterView } from '../../../shared/api/printing';
 import { AppError, localized } from '../../../shared/i18n/messages';
-import { TimeoutError } from '../../../shared/timeout';
 import { runCommand } from '../../childProcess';
 import type { SpooledState, Spooler, Submission, Submitted } from '../../printing';
+import { TimeoutError } from '../../timeout';
 import { documentUrl } from './pageHtml';
 
 /** The part of `HiddenPage` that the spooler uses. */

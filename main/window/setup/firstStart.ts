@@ -6,11 +6,11 @@ import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONIN
 import type { KioskId } from '../../../shared/ballot';
 import type { SiteFile } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
-import { withTimeout } from '../../../shared/timeout';
 import { createRouter, route } from '../../requests/router';
 import { homeFolder } from '../../site/folders';
 import { type Installation, install, openOwn, packedSite } from '../../site/installation';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../../site/provisioning';
+import { withTimeout } from '../../timeout';
 import { app, BrowserWindow, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';

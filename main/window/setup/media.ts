@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { type FoundFile, PROVISIONING_MAX_LENGTH } from '../../../shared/api/assistant';
 import { AppError } from '../../../shared/i18n/messages';
-import { withTimeout } from '../../../shared/timeout';
 import { PROVISIONING_EXTENSION, readProvisioningHeader } from '../../site/provisioning';
+import { withTimeout } from '../../timeout';
 
 /** At most this many files are read in each folder. Others can be opened with the system's file dialog. */
 const FILES_MAX = 300;

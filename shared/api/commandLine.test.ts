@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { requestSchema } from '../api/requests';
+import { changesState } from '../commands/index';
 import { HELP_TEXT, parseLine } from './commandLine';
-import { changesState } from './index';
+import { requestSchema } from './requests';
 
 /** The request that a line stands for. */
 function request(line: string): unknown {

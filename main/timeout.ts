@@ -15,7 +15,6 @@ export class TimeoutError extends Error {
  */
 export function withTimeout<T>(work: Promise<T>, limitMs: number, what: string): Promise<T> {
   return new Promise((resolve, reject) => {
-    // biome-ignore lint/style/noRestrictedGlobals: this is the only timer in shared.
     const timer = setTimeout(() => reject(new TimeoutError(`${what} timed out after ${limitMs / 1_000} s`)), limitMs);
     work.finally(() => clearTimeout(timer)).then(resolve, reject);
   });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEntryView, LoggedCommand } from '../api/log';
-import type { Response } from '../api/responses';
-import { ticketRanges } from '../i18n/ticketText';
-import { soldResult } from '../testing/sale';
-import { HELP_TEXT } from './commandLine';
-import { entryLine, formatResponse, progressText, showLines } from './output';
-import { type ShowResponse, show } from './show';
+import { HELP_TEXT } from '../../shared/api/commandLine';
+import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import type { Response, ShowResponse } from '../../shared/api/responses';
+import { show } from '../../shared/commands/show';
+import { ticketRanges } from '../../shared/i18n/ticketText';
+import { soldResult } from '../../shared/testing/sale';
+import { entryLine, formatResponse, progressText, showLines } from './format';
 
 const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 

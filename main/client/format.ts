@@ -1,15 +1,15 @@
-import type { LogEntryView, LoggedCommand, ResultView } from '../api/log';
-import type { ProgressResponse, Response } from '../api/responses';
-import { plainMoney } from '../domain/money';
-import { numbersText, reserveLine } from '../i18n/reserveText';
-import { backText, copiesText, formatTickets } from '../i18n/ticketText';
-import type { EventAction } from './event';
-import type { HoldAction } from './hold';
-import { findDefinition } from './index';
-import { reportText } from './settle';
-import { countedText, type ShiftAction } from './shift';
-import { type ShowResponse, show } from './show';
-import { outcomeText } from './writeOff';
+import type { LogEntryView, LoggedCommand, ResultView } from '../../shared/api/log';
+import type { ProgressResponse, Response, ShowResponse } from '../../shared/api/responses';
+import type { EventAction } from '../../shared/commands/event';
+import type { HoldAction } from '../../shared/commands/hold';
+import { findDefinition } from '../../shared/commands/index';
+import { reportText } from '../../shared/commands/settle';
+import { countedText, type ShiftAction } from '../../shared/commands/shift';
+import { show } from '../../shared/commands/show';
+import { outcomeText } from '../../shared/commands/writeOff';
+import { plainMoney } from '../../shared/domain/money';
+import { numbersText, reserveLine } from '../../shared/i18n/reserveText';
+import { backText, copiesText, formatTickets } from '../../shared/i18n/ticketText';
 
 /** Width of the column with `founding` or `kiosk 12`. */
 const WHO_WIDTH = 8;

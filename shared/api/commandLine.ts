@@ -1,9 +1,9 @@
-import type { Request } from '../api/requests';
-import type { Definition } from './definition';
-import { requestIdSchema } from './fields';
-import { COMMANDS, changesState } from './index';
-import { CHANGING_OPTIONS, ParseError } from './parsing';
-import { closest, quoted } from './typedText';
+import type { Definition } from '../commands/definition';
+import { COMMANDS, changesState } from '../commands/index';
+import { CHANGING_OPTIONS, ParseError } from '../commands/parsing';
+import { closest, quoted } from '../commands/typedText';
+import { requestIdSchema } from '../domain/ids';
+import type { Request } from './requests';
 
 /** A typed line as a request, or an error message. */
 export type ParsedLine =

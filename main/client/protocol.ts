@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { requestSchema } from './requests';
-import type { ProgressResponse, Response } from './responses';
+import { requestSchema } from '../../shared/api/requests';
+import type { ProgressResponse, Response } from '../../shared/api/responses';
 
 /** Longest request on the local socket, in bytes. */
 export const REQUEST_LINE_MAX = 64 * 1024;

@@ -1,0 +1,93 @@
+import type { Admission } from '../domain/sales';
+import type { LocalizedMessage } from '../i18n/messages';
+import type { AdmitResult } from './admit';
+import type { BuyResult } from './buy';
+import type { CancelResult } from './cancel';
+import type { ClerkResult } from './clerk';
+import type { ConfirmResult } from './confirm';
+import type { Applied } from './definition';
+import type { EventResult } from './event';
+import type { HoldResult } from './hold';
+import type { ImportResult } from './import';
+import type { Command } from './index';
+import type { LendResult } from './lend';
+import type { PaymentResult } from './payment';
+import type { PrintResult } from './print';
+import type { SettleResult } from './settle';
+import type { ShiftResult } from './shift';
+import type { VoidResult } from './void';
+import type { WriteOffResult } from './writeOff';
+
+/** Why an applied command was refused. This is final, and the same at every kiosk. */
+export type AppliedReason =
+  | 'sold_out'
+  | 'not_enough'
+  /** Reserves must be recalled first. This is the only reason that is not final: the kiosk retries, and clients never see it. */
+  | 'lent'
+  | 'closed'
+  | 'cancelled'
+  | 'withdrawn'
+  | 'expired'
+  | 'printed'
+  | 'unknown_sale'
+  /** The hold has ended, or all its tickets were sold. */
+  | 'unknown_hold'
+  | 'already_void'
+  | 'id_reused'
+  | 'unknown_event'
+  | 'unknown_category'
+  | 'change_pending'
+  | 'unknown_kiosk'
+  | 'not_allowed'
+  /** The payment does not fit the total, for example too little cash. */
+  | 'not_paid'
+  /** The amount differs from the one that the customer was quoted. */
+  | 'price_changed'
+  /** The shift is not open. */
+  | 'no_shift'
+  /** Somebody was already admitted with this ticket. */
+  | 'already_used'
+  /** Nobody is inside with this ticket. */
+  | 'not_inside'
+  /** Undoing a scan needs a manager, because it is older than a minute or another clerk made it. Or the end time of a hold is invalid. */
+  | 'too_late'
+  /** The ticket is for an event that this gate is not admitting now. It stays valid. */
+  | 'wrong_event'
+  /** Not a ticket code of this site. */
+  | 'bad_code'
+  | 'unknown_clerk';
+
+/** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
+export type CommandResult =
+  | AdmitResult
+  | BuyResult
+  | CancelResult
+  | Applied<'change'>
+  | ClerkResult
+  | ConfirmResult
+  | EventResult
+  | HoldResult
+  | ImportResult
+  | LendResult
+  | PaymentResult
+  | PrintResult
+  | SettleResult
+  | ShiftResult
+  | VoidResult
+  | WriteOffResult
+  | {
+      readonly ok: false;
+      readonly op: Command['op'];
+      readonly reason: AppliedReason;
+      readonly message: string;
+      /** The message as code and values, for a window in another language. */
+      readonly said: LocalizedMessage;
+      readonly remaining?: number;
+      /** For `lent`: the reserves that are being recalled. */
+      readonly reserves?: readonly string[];
+      /** For `already_used`: the earlier admission. */
+      readonly first?: Admission;
+      /** For `wrong_event`: the event on the ticket. */
+      readonly event?: string;
+      readonly duplicate?: true;
+    };
