@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
 import type { ChangeResponse } from '../../shared/commands/change';
-import type { PrintAnswer } from '../../shared/commands/print';
+import type { PrintResponse } from '../../shared/commands/print';
 import type { AppliedReason } from '../../shared/commands/results';
 import type { VoidResponse } from '../../shared/commands/void';
 import type { EventState } from '../../shared/domain/events';
@@ -82,7 +82,7 @@ interface AttemptOf<Call, Ok> {
 export type BuyAttempt = AttemptOf<BuyCall, BuyResponse>;
 export type CancelAttempt = AttemptOf<CancelCall, CancelResponse>;
 export type VoidAttempt = AttemptOf<VoidCall, VoidResponse>;
-export type PrintAttempt = AttemptOf<PrintCall, PrintAnswer>;
+export type PrintAttempt = AttemptOf<PrintCall, PrintResponse>;
 export type ChangeAttempt = AttemptOf<ChangeCall, ChangeResponse>;
 export type ShowAttempt = AttemptOf<ShowCall, Shown>;
 /** One attempt of a request at one kiosk. Repeated attempts have the same request id. */

@@ -75,10 +75,10 @@ export class Borrower {
   /** What the site file says and the log does not know yet. */
   private fromSiteFile(): Contents | null {
     const { config, tickets, replica, now } = this.deps;
-    const { reserves, programme } = tickets();
+    const { reserves, inventory } = tickets();
     const stolen = reserves.all.find(({ state, certificate }) => state !== 'stolen' && config.isRevoked(certificate));
     if (stolen !== undefined) return { op: 'write-off', reserve: stolen.id, soldUpTo: 'stolen' };
-    const event = config.events.find(({ id, keep }) => keep && programme.get(id) && programme.get(id)!.spec.keep === undefined);
+    const event = config.events.find(({ id, keep }) => keep && inventory.get(id) && inventory.get(id)!.spec.keep === undefined);
     if (event === undefined || replica.view(now()).role !== 'leader') return null;
     return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
   }

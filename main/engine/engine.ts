@@ -82,7 +82,7 @@ export class Engine {
         completeBootstrap: bootstrapWith(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
-        hasResult: (command) => isAutomatic(command) || this.application.answer(command) !== null,
+        hasResult: (command) => isAutomatic(command) || this.application.knownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
       },
@@ -146,12 +146,12 @@ export class Engine {
 
   /** Returns the log's result for a command. Returns null if the command has to be proposed, even if it is the ledger that will respond. */
   findResult(command: Command): CommandResult | null {
-    return this.escrow.ledger.answer(command) === null ? this.application.answer(command) : null;
+    return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
   }
 
   /** Reports whether this request was sold from the reserve. */
   wasSoldOffline(id: RequestId): boolean {
-    return this.escrow.ledger.ofRequest(id) !== undefined;
+    return this.escrow.ledger.findByRequest(id) !== undefined;
   }
 
   /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
@@ -412,7 +412,7 @@ export class Engine {
     }
     const results = this.application.apply(slot, value);
     this.commandsSinceSnapshot += commandsIn(value).length;
-    const entry = new Applied(slot, ballot, value, results, this.application.hashLater());
+    const entry = new Applied(slot, ballot, value, results, this.application.lazyHash());
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
@@ -446,10 +446,10 @@ class Applied implements AppliedEntry {
     readonly ballot: Ballot,
     readonly value: Value,
     readonly results: readonly CommandResult[],
-    private readonly hashLater: () => string,
+    private readonly lazyHash: () => string,
   ) {}
 
   get hash(): string {
-    return this.hashLater();
+    return this.lazyHash();
   }
 }

@@ -78,7 +78,7 @@ export class Escrow {
   /** The clients' commands whose outcome is unknown. @param sent those that the replica knows of */
   pending(sent: readonly Command[]): readonly Command[] {
     const byId = new Map([...sent, ...this.recalls.pending].map((command) => [command.requestId, command]));
-    return [...byId.values()].filter((command) => !isAutomatic(command) && this.ledger.ofRequest(command.requestId) === undefined);
+    return [...byId.values()].filter((command) => !isAutomatic(command) && this.ledger.findByRequest(command.requestId) === undefined);
   }
 
   /** @returns true if the replica must not get this event */

@@ -12,7 +12,7 @@ function inFlight(soldOffline: boolean) {
   const { world, requests, start } = makeRequests({ soldOffline });
   const outcome = start(BUY, 5_000);
   requests.onInFlight('a');
-  return { requests, outcome, world, start, fromLedger: office.ledger.answer(BUY)!, fromLog: office.give(BUY)! };
+  return { requests, outcome, world, start, fromLedger: office.ledger.knownResult(BUY)!, fromLog: office.give(BUY)! };
 }
 
 it('an offline sale is answered by the ledger, even if the try that was given up is applied first', async () => {

@@ -76,7 +76,7 @@ export class Recalls {
   onInstalled(): void {
     const tickets = this.deps.tickets();
     for (const [id, { command, inFlight }] of this.asked) {
-      if (tickets.answer(command) !== null) this.forget(id);
+      if (tickets.knownResult(command) !== null) this.forget(id);
       else if (inFlight && tickets.reserves.state() !== null && this.deps.replica.isSending(id)) this.waitFor(id, []);
     }
   }
@@ -85,7 +85,7 @@ export class Recalls {
     const { tickets, replica } = this.deps;
     for (const [id, recall] of this.recalls) {
       // It may have been cancelled, or sold from this kiosk's own reserve.
-      if (tickets().answer(recall.command) !== null || this.ledger.ofRequest(id) !== undefined) this.forget(id);
+      if (tickets().knownResult(recall.command) !== null || this.ledger.findByRequest(id) !== undefined) this.forget(id);
       else if (replica.canPropose) this.retryIfDue(recall);
       // Without a leader nobody can settle, so that time does not count.
       else recall.startedAt = this.deps.now();

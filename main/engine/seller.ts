@@ -72,7 +72,7 @@ export class Seller {
   intercepts(command: Command): boolean {
     const isOwn =
       this.ledger.length > 0 &&
-      (this.ledger.answer(command) !== null || this.unreportedIn(command) !== null || this.missedBy(command) !== null);
+      (this.ledger.knownResult(command) !== null || this.unreportedIn(command) !== null || this.missedBy(command) !== null);
     if (isOwn) this.waiting.push(command);
     else if (command.op === 'buy' && !this.buys.has(command.requestId)) this.buys.set(command.requestId, command);
     return isOwn;
@@ -91,7 +91,7 @@ export class Seller {
 
   /** A snapshot may hold the result of any buy. */
   onInstalled(): void {
-    for (const [id, command] of this.buys) if (this.deps.tickets().answer(command) !== null) this.buys.delete(id);
+    for (const [id, command] of this.buys) if (this.deps.tickets().knownResult(command) !== null) this.buys.delete(id);
   }
 
   /** Runs after every step. */
@@ -128,7 +128,7 @@ export class Seller {
     if ('ok' in sale) return;
     this.buys.delete(requestId);
     const isBeingCancelled = replica.view(now()).pending.some((other) => cancelledBy(other) === requestId);
-    if (isBeingCancelled || this.inherited.has(requestId) || tickets().answer(command) !== null) return;
+    if (isBeingCancelled || this.inherited.has(requestId) || tickets().knownResult(command) !== null) return;
     // Abandon the attempt through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
     tell({ type: 'withdraw', requestId });
     this.record(command, { t: 'sale', sale: this.recalls.isInFlight(requestId) ? { ...sale, gaveUp: true } : sale });
@@ -137,7 +137,7 @@ export class Seller {
   /** @returns false if the command has to wait for the report */
   private handle(command: Command): boolean {
     const { ledger, writer, deps } = this;
-    const known = ledger.answer(command);
+    const known = ledger.knownResult(command);
     const made = this.unreportedIn(command);
     const missed = this.missedBy(command);
     if (known !== null) writer.respond(command, known);
@@ -145,7 +145,7 @@ export class Seller {
       writer.respond(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...messageFields('sold_alone', missed) });
     else if (made === null) deps.tell({ type: 'propose', command });
     else if ((command.op === 'print' || command.op === 'confirm') && !ledger.isClosed(reserveOfSale(made.sale))) {
-      const page = ledger.planPage(command, made);
+      const page = ledger.planPrint(command, made);
       if ('ok' in page) writer.respond(command, page);
       else this.record(command, page);
     } else return false;
@@ -154,7 +154,7 @@ export class Seller {
 
   private record(command: Command, record: LedgerRecord): void {
     this.writer.write(record);
-    this.writer.respond(command, this.ledger.answer(command)!);
+    this.writer.respond(command, this.ledger.knownResult(command)!);
   }
 
   /**
@@ -162,7 +162,7 @@ export class Seller {
    * under another request id. Returns null if there is none.
    */
   private missedBy(command: Command): string | null {
-    const made = command.op === 'cancel' ? this.ledger.ofRequest(command.target) : undefined;
+    const made = command.op === 'cancel' ? this.ledger.findByRequest(command.target) : undefined;
     if (made === undefined) return null;
     const sale = this.deps.tickets().sales.reported(made);
     return (sale === null ? !this.deps.replica.canPropose : sale.requestId !== made.requestId) ? made.sale : null;
@@ -176,7 +176,7 @@ export class Seller {
       case 'confirm':
         return ledger.unreportedSale(command.sale);
       case 'cancel':
-        return ledger.unreportedSale(ledger.ofRequest(command.target)?.sale ?? '');
+        return ledger.unreportedSale(ledger.findByRequest(command.target)?.sale ?? '');
       // These depend on the cash in the drawer.
       case 'void':
       case 'payment':

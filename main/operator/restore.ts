@@ -118,9 +118,9 @@ async function writeDataFolder({ data, uid, self, entries, seen }: Restoration):
     const slot = tickets.applied + 1;
     const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const heldBack = tickets.programme.heldBack(seen);
+    const heldBack = tickets.inventory.heldBack(seen);
     const withReserves = heldBack.map(({ event, upTo }) => {
-      const inReserves = (tickets.programme.get(event)!.spec.keep ?? 0) * tickets.memberships.at(-1)!.members.length;
+      const inReserves = (tickets.inventory.get(event)!.spec.keep ?? 0) * tickets.memberships.at(-1)!.members.length;
       return { event, upTo, inReserves };
     });
     const value: Recovery = {

@@ -1,4 +1,4 @@
-import { isOnItsWay, type PrintState } from '../../shared/api/printing';
+import { isInProgress, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import type { PrintJob, Records } from './records';
 
@@ -32,7 +32,7 @@ export class Jobs {
 
   /** Returns the unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
   inProgress(): readonly PrintJob[] {
-    return [...this.jobs.filter(isOnItsWay), ...this.unsaved];
+    return [...this.jobs.filter(isInProgress), ...this.unsaved];
   }
 
   /** Resolves once the jobs are durable. @throws Error with a message for the clerk */

@@ -138,7 +138,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
   const rounds: string[][] = [];
   const printers = async () => {
     rounds.push([]);
-    queue.kick();
+    queue.wake();
     return [];
   };
   const queue: PrintQueue = new PrintQueue({
@@ -206,7 +206,7 @@ describe('the print queue of a kiosk that is cut off', () => {
     await printed(ledger);
     expect(log.asked).toHaveLength(asked);
     [offline, cutAt] = [false, null];
-    queue.kick();
+    queue.wake();
   }
 
   it('prints past a queued sale of the log, which says why it waits', async () => {
@@ -303,10 +303,10 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await queue.end();
     await open();
     await reach('unknown', 'unknown');
-    await queue.answer(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
+    await queue.decide(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, false]), WAIT);
     // The other page did not come out.
-    await queue.answer(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
+    await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
     await vi.waitFor(() => expect(sent).toHaveLength(3), WAIT);
     expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1']);
     await vi.waitFor(
@@ -318,7 +318,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
         ).toEqual(['done', 'unknown']),
       WAIT,
     );
-    await queue.answer(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
+    await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true]), WAIT);
   });
 
@@ -338,13 +338,13 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 2 }], printer: 'front', paper: 'ticket' });
     await vi.waitFor(() => expect(queue.view().printers[0]?.state).toBe('unreachable'), WAIT);
     looked = 0;
-    queue.kick();
+    queue.wake();
     await queue.end();
     expect([looked, sent.length, log.item.printed]).toEqual([0, 1, [1, 0]]);
     hangs = false;
     await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
-    await queue.answer(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
+    await queue.decide(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
     await reach('unknown', 'unknown');
     expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
@@ -378,7 +378,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     taken = { kind: 'taken' };
     sent.length = 0;
     await queue.choose({ printer: 'front', paper: 'ticket' });
-    await Promise.all([queue.answer(id, 'copy'), queue.answer(id, 'copy')]);
+    await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
     await reach('unknown');
     expect(sent).toHaveLength(1);
     expect(kind === 'receipt' ? jobs()[0]!.copy : jobs()[0]!.tickets[0]!.copy).toBe(0);
@@ -389,7 +389,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
     await reach('unknown', 'unknown');
     const [{ id }] = jobs() as [PrintJobView];
-    await Promise.all([queue.answer(id, 'printed'), queue.answer(id, 'printed')]);
+    await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
     await queue.end();
     await open();
     expect(queue.view().choice.paper).toBe('ticket');
@@ -401,7 +401,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
       queue.subscribe(({ jobs: [first, second] }) => {
         if (gone !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
         gone = second.id;
-        queue.answer(gone, 'drop').then(resolve, reject);
+        queue.decide(gone, 'drop').then(resolve, reject);
       });
     });
     await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
@@ -577,11 +577,11 @@ describe('the print queue with a real CUPS', () => {
     await reach('failed', 'failed');
     await cups.mode('ok');
     await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.answer(failed!.id, 'copy');
+    await queue!.decide(failed!.id, 'copy');
     await vi.waitFor(async () => expect(await printed()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
     const cancelled = queue!.view().jobs.find(({ reason }) => reason === 'cancelled')!;
-    await queue!.answer(cancelled.id, 'printed');
+    await queue!.decide(cancelled.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
   });
 
@@ -629,10 +629,10 @@ describe('the print queue with a real CUPS', () => {
     await reach('unknown');
     const [job] = queue!.view().jobs;
     expect(job).toMatchObject({ reason: 'vanished' });
-    await expect(queue!.answer(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
+    await expect(queue!.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
     expect(await printed()).toEqual([]);
     await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.answer(job!.id, 'copy');
+    await queue!.decide(job!.id, 'copy');
     await reach('done');
     expect(await printed()).toEqual(['ticket 1 copy 1']);
   });
@@ -659,7 +659,7 @@ describe('the print queue with a real CUPS', () => {
     await reach('failed');
     expect(queue!.view().jobs[0]).toMatchObject({ reason: 'restarted' });
     await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.answer(queue!.view().jobs[0]!.id, 'copy');
+    await queue!.decide(queue!.view().jobs[0]!.id, 'copy');
     await reach('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
   });
@@ -694,7 +694,7 @@ describe('the print queue with a real CUPS', () => {
     await reach('done', 'done', 'failed');
     await cups.mode('ok');
     await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.answer(queue!.view().jobs.at(-1)!.id, 'copy');
+    await queue!.decide(queue!.view().jobs.at(-1)!.id, 'copy');
     await reach('done', 'done', 'done');
     expect(await printed()).toContain('receipt copy 3');
   });
@@ -714,7 +714,7 @@ describe('the print queue with a real CUPS', () => {
     await reach('failed');
     log.claim(1);
     log.change({ confirmed: [true, false, false] });
-    queue!.kick();
+    queue!.wake();
     await reach();
   });
 
@@ -723,7 +723,7 @@ describe('the print queue with a real CUPS', () => {
     await add('nowhere', [{ event: 'match', number: 1 }]);
     await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'nowhere')?.state).toBe('none'), WAIT);
     expect(log.item.printed).toEqual([0, 0, 0]);
-    await queue!.answer(queue!.view().jobs[0]!.id, 'drop');
+    await queue!.decide(queue!.view().jobs[0]!.id, 'drop');
     await add(null);
     await reach('done');
     expect(await readdir(path.join(folder, 'tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
@@ -743,7 +743,7 @@ describe('the print queue with a real CUPS', () => {
     expect(queue!.view().jobs[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
     // No paper came out, so the next print is no copy.
     await rm(path.join(folder, 'tickets'));
-    await queue!.answer(queue!.view().jobs[0]!.id, 'copy');
+    await queue!.decide(queue!.view().jobs[0]!.id, 'copy');
     await vi.waitFor(() => expect(queue!.view().jobs.every(({ state }) => state === 'done')).toBe(true), WAIT);
     expect(queue!.view().jobs.flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
   });

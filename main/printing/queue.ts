@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { asksClerk, type Paper, type PrintAnswerKind, type PrintChoice, type PrintQueueView } from '../../shared/api/printing';
+import { needsClerk, type Paper, type PrintChoice, type PrintDecision, type PrintQueueView } from '../../shared/api/printing';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
@@ -51,7 +51,7 @@ export class PrintQueue {
     this.claims = new Claims(this.jobs, deps);
     this.confirmations = new Confirmations(this.jobs, deps);
     this.choice = choice;
-    this.timer = setTimeout(() => this.kick(), deps.firstLookMs ?? 0);
+    this.timer = setTimeout(() => this.wake(), deps.firstLookMs ?? 0);
   }
 
   view(): PrintQueueView {
@@ -66,11 +66,11 @@ export class PrintQueue {
 
   /** Calls `wake` if the queue has not run yet or has unfinished work. An idle queue need not poll the spooler after each sale. */
   resume(): void {
-    if (this.version === 0 || this.confirmations.areDue || this.jobs.all.some(({ state }) => state !== 'done')) this.kick();
+    if (this.version === 0 || this.confirmations.areDue || this.jobs.all.some(({ state }) => state !== 'done')) this.wake();
   }
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
-  kick(): void {
+  wake(): void {
     if (this.ended) return;
     if (this.working !== null) {
       this.again = true;
@@ -82,7 +82,7 @@ export class PrintQueue {
       if (this.ended) return;
       const soon = this.again ? 0 : this.jobs.inProgress().length > 0 ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
       this.again = false;
-      this.timer = setTimeout(() => this.kick(), soon);
+      this.timer = setTimeout(() => this.wake(), soon);
     });
   }
 
@@ -99,8 +99,8 @@ export class PrintQueue {
     if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
     if (busy.some(({ tickets: own }) => own.some((ticket) => includesTicket(wanted, ticket)))) throw appError('print_under_way', sale.sale);
     const size = printer === null ? Math.max(1, wanted.length) : TICKETS_PER_JOB[paper];
-    const deps: (readonly TicketRef[])[] = [];
-    for (let at = 0; at < wanted.length; at += size) deps.push(wanted.slice(at, at + size));
+    const parts: (readonly TicketRef[])[] = [];
+    for (let at = 0; at < wanted.length; at += size) parts.push(wanted.slice(at, at + size));
     const base = {
       sale: sale.sale,
       clerk,
@@ -113,9 +113,9 @@ export class PrintQueue {
       at: Date.now(),
     };
     const order = `qk-${this.deps.kiosk}-${randomBytes(ID_BYTES).toString('hex')}`;
-    const jobs: PrintJob[] = deps.map((part, index) => ({
+    const jobs: PrintJob[] = parts.map((part, index) => ({
       ...base,
-      id: deps.length === 1 ? order : `${order}-${index}`,
+      id: parts.length === 1 ? order : `${order}-${index}`,
       kind: 'tickets',
       copy: null,
       tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
@@ -125,18 +125,21 @@ export class PrintQueue {
     // Printing these tickets again supersedes their earlier failed or unknown jobs.
     const superseded = this.jobs.all.filter(
       (job) =>
-        job.kind === 'tickets' && asksClerk(job) && job.sale === sale.sale && job.tickets.every((ticket) => includesTicket(wanted, ticket)),
+        job.kind === 'tickets' &&
+        needsClerk(job) &&
+        job.sale === sale.sale &&
+        job.tickets.every((ticket) => includesTicket(wanted, ticket)),
     );
     for (const job of superseded) await this.remove(job);
-    this.kick();
+    this.wake();
     return jobs.map(({ id }) => id);
   }
 
   /** Executes a clerk's decision about a job. A second call joins the one in progress. @throws AppError with a message for the clerk */
-  answer(id: string, response: PrintAnswerKind): Promise<void> {
+  decide(id: string, decision: PrintDecision): Promise<void> {
     const running = this.deciding.get(id);
     if (running !== undefined) return running;
-    const done = this.execute(id, response).finally(() => this.deciding.delete(id));
+    const done = this.execute(id, decision).finally(() => this.deciding.delete(id));
     this.deciding.set(id, done);
     return done;
   }
@@ -162,17 +165,17 @@ export class PrintQueue {
     await this.working;
   }
 
-  private async execute(id: string, response: PrintAnswerKind): Promise<void> {
+  private async execute(id: string, decision: PrintDecision): Promise<void> {
     const job = this.jobs.get(id);
     if (job === undefined) throw appError('print_gone');
-    switch (response) {
+    switch (decision) {
       case 'copy':
         return this.printAgain(job);
       case 'printed':
-        if (!asksClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
+        if (!needsClerk(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
         await this.jobs.set(job, { state: 'done', reason: null, detail: null });
         await this.confirmations.add(job);
-        return this.kick();
+        return this.wake();
       case 'drop':
         return this.drop(job);
     }
@@ -230,14 +233,14 @@ export class PrintQueue {
 
   /** Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. */
   private async prune(): Promise<void> {
-    const waiting = this.jobs.all.filter((job) => asksClerk(job) || job.state === 'queued');
+    const waiting = this.jobs.all.filter((job) => needsClerk(job) || job.state === 'queued');
     const from = this.pruneFrom < waiting.length ? this.pruneFrom : 0;
     this.pruneFrom = from + PRUNED_PER_ROUND;
     const next = this.printersWithQueuedJobs().flatMap((printer) => this.nextGroup(printer));
     for (const job of new Set([...waiting.slice(from, this.pruneFrom), ...next])) {
       const sale = this.deps.sale(job.sale);
       if (sale === null || job.kind === 'receipt') continue;
-      const isDone = asksClerk(job) ? isObsolete : isVoid;
+      const isDone = needsClerk(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isDone(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
       else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.set(job, { tickets });
@@ -322,7 +325,7 @@ export class PrintQueue {
 
   private async printAgain(job: PrintJob): Promise<void> {
     const sale = this.deps.sale(job.sale);
-    if (!asksClerk(job) || sale === null) throw appError('print_not_failed');
+    if (!needsClerk(job) || sale === null) throw appError('print_not_failed');
     const { printer, paper } = this.current().choice;
     await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', printer, paper });
     if (job.kind === 'receipt') await this.remove(job);
@@ -333,7 +336,7 @@ export class PrintQueue {
       case 'submitted':
       case 'printing':
         if (job.printer !== null) await this.deps.spooler.cancel(job.printer, job.id);
-        return this.kick();
+        return this.wake();
       case 'rendering':
         if (job.reason !== 'no_majority') throw appError('print_leaving');
         return this.remove(job);

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ElsewhereSale, OpenSalesView } from '../../shared/api/ipc';
-import { asksClerk, isOnItsWay, type PrintJobView } from '../../shared/api/printing';
+import { isInProgress, needsClerk, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
@@ -43,7 +43,7 @@ export class OpenSales {
     const view = this.kiosk.service.view();
     const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
     const inQueue = new Set(jobs.map(({ sale }) => sale));
-    const failed = [...new Set(jobs.filter(asksClerk).map(({ sale }) => sale))].slice(-UNPRINTED_LISTED_MAX);
+    const failed = [...new Set(jobs.filter(needsClerk).map(({ sale }) => sale))].slice(-UNPRINTED_LISTED_MAX);
     const logged = this.kiosk.unprinted.list().filter(({ sale }) => !inQueue.has(sale) || this.isOpen(sale, jobs));
     // The index knows nothing of prints that failed here, or of sales that only the ledger has.
     const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
@@ -66,8 +66,8 @@ export class OpenSales {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
     const jobs = allJobs.filter((job) => job.sale === id);
-    if (jobs.some(asksClerk)) return true;
-    const queued = jobs.filter((job) => isOnItsWay(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
+    if (jobs.some(needsClerk)) return true;
+    const queued = jobs.filter((job) => isInProgress(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
     return sale.items.some(
       ({ event, cancelled, tickets, confirmed, states }) =>
         !cancelled &&

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { EMPTY_TILL } from '../../shared/api/defaults';
 import type { RouteTable, WindowMode } from '../../shared/api/ipc';
-import { PAPERS, PRINT_ANSWERS } from '../../shared/api/printing';
+import { PAPERS, PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isChanging, type PageRequest, requestSchema } from '../../shared/api/requests';
 import type { Actor, KioskView } from '../../shared/api/service';
@@ -219,8 +219,8 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
-      z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_ANSWERS) }),
-      ({ id, answer: response }) => queue.answer(id, response),
+      z.strictObject({ id: z.string().max(60), answer: z.enum(PRINT_DECISIONS) }),
+      ({ id, answer: response }) => queue.decide(id, response),
     ),
     printChoice: route(PRINT_ACCESS, printChoice, (choice) => queue.choose(choice)),
     printQueue: route(PRINT_ACCESS, nothing, () => queue.view()),

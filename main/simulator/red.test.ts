@@ -164,10 +164,10 @@ const REDS: readonly Red[] = [
     variant: {
       spoil: (tickets) => {
         const { sales } = tablesOf(tickets);
-        const { ofRequest } = sales;
+        const { findByRequest } = sales;
         Object.assign(sales, {
-          ofRequest: (id: string) => {
-            const sale = ofRequest.call(sales, id);
+          findByRequest: (id: string) => {
+            const sale = findByRequest.call(sales, id);
             return sale === null ? null : { ...sale, claims: [] };
           },
         });
@@ -190,13 +190,13 @@ const REDS: readonly Red[] = [
   {
     name: 'sells held tickets to others',
     variant: {
-      spoil: ({ programme }) => {
-        const { add, pools } = programme;
+      spoil: ({ inventory }) => {
+        const { add, pools } = inventory;
         const spoil = ({ holds }: (typeof pools)[number]) => Object.assign(holds, { add: () => {} });
         pools.forEach(spoil);
-        programme.add = (pool) => {
+        inventory.add = (pool) => {
           spoil(pool);
-          add.call(programme, pool);
+          add.call(inventory, pool);
         };
       },
     },
@@ -205,7 +205,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'sells after the end, and never ends a hold',
-    variant: { spoil: ({ programme }) => Object.assign(programme, { advance: () => {} }) },
+    variant: { spoil: ({ inventory }) => Object.assign(inventory, { advance: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: /closed event|hold:/,
   },
@@ -263,17 +263,17 @@ const RESERVE_REDS: readonly Red[] = [
   {
     name: 'takes a reported sale for a repeated request',
     variant: {
-      spoil: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.ofRequest(requestId) }),
+      spoil: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
     },
     caughtBy: /no ticket twice/,
   },
   {
     name: 'loses the numbers that come back',
     variant: {
-      spoil: ({ reserves, programme }) => {
+      spoil: ({ reserves, inventory }) => {
         const { end } = reserves;
         reserves.end = (...given) => {
-          for (const pool of programme.pools) pool.release = () => {};
+          for (const pool of inventory.pools) pool.release = () => {};
           return end.apply(reserves, given);
         };
       },
@@ -293,10 +293,10 @@ const RESERVE_REDS: readonly Red[] = [
   {
     name: 'lends recalled numbers again at once',
     variant: {
-      spoil: ({ reserves, programme }) => {
+      spoil: ({ reserves, inventory }) => {
         const { end } = reserves;
         reserves.end = (...given) => {
-          for (const pool of programme.pools) Object.assign(pool, { recalled: null });
+          for (const pool of inventory.pools) Object.assign(pool, { recalled: null });
           return end.apply(reserves, given);
         };
       },
@@ -331,7 +331,7 @@ const RESERVE_REDS: readonly Red[] = [
 
 /** The application's private tables. */
 interface Tables {
-  readonly sales: { ofRequest(id: string): object | null };
+  readonly sales: { findByRequest(id: string): object | null };
   readonly admissions: object;
   readonly requests: { readonly recent: object };
 }

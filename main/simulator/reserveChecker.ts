@@ -96,11 +96,11 @@ export class ReserveChecker {
   }
 
   /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. */
-  checkPools({ programme }: Tickets): void {
+  checkPools({ inventory }: Tickets): void {
     if (this.newest.size === 0) return;
     const lentNumbers = numbersByEvent(this.lent.keys());
     const soldNumbers = numbersByEvent(this.owners.keys());
-    for (const pool of programme.pools) {
+    for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
       const away = lentNumbers.get(spec.id) ?? [];
       const taken = [...away, ...(soldNumbers.get(spec.id) ?? [])];

@@ -178,5 +178,5 @@ function answers(site: Site, asked: readonly Asked[], withinMs: number): void {
 }
 
 function left(site: Site, id: number): number {
-  return site.kiosk(id).tickets.programme.get('demo')?.left ?? 0;
+  return site.kiosk(id).tickets.inventory.get('demo')?.left ?? 0;
 }

@@ -39,12 +39,12 @@ export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | 
 }
 
 function isOpen(tickets: Tickets, note: Note, at: number): boolean {
-  const { now, programme } = tickets;
+  const { now, inventory } = tickets;
   const isRecent = now - at < ALARM_MS;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');
   const isRefunded = ({ event, tickets: numbers, states }: SaleView['items'][number]) =>
     event === note.event && states[numbers.indexOf(note.number)] === 'void';
-  return (isRecent || !isOver(programme.get(note.event)!.spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
+  return (isRecent || !isOver(inventory.get(note.event)!.spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
 }

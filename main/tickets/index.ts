@@ -4,7 +4,7 @@ export { cancelledBy } from './commands/reversal';
 export { chainHash, FIRST_HASH } from './hashChain';
 export { Ledger } from './ledger';
 export { type Refused, unknownEvent } from './refusals';
-export { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS } from './requests';
+export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { needsPrinting, saleId } from './sales';

@@ -5,7 +5,7 @@ import type { ConfirmCommand } from '../../shared/commands/confirm';
 import type { PrintCommand } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LedgerRecord, Marks, Reserve, ReserveSale } from '../../shared/domain/reserves';
+import type { LedgerRecord, PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import { paymentFor, resolveOrder } from './commands/buy';
@@ -91,7 +91,7 @@ export class Ledger {
   }
 
   /** Returns the offline sale that a request made, whether or not it is reported. */
-  ofRequest(id: RequestId): ReserveSale | undefined {
+  findByRequest(id: RequestId): ReserveSale | undefined {
     return this.sales.get(this.byRequest.get(id) ?? '');
   }
 
@@ -135,7 +135,7 @@ export class Ledger {
   }
 
   /** Applies the log's rules for a print claim or a confirmation to an unreported sale. Returns the record to append, or a refusal. */
-  planPage(command: PrintCommand | ConfirmCommand, offlineSale: ReserveSale): PrintRecord | Refused {
+  planPrint(command: PrintCommand | ConfirmCommand, offlineSale: ReserveSale): PrintRecord | Refused {
     const marks = {
       claims: [...offlineSale.marks.claims],
       confirmed: [...offlineSale.marks.confirmed],
@@ -149,10 +149,10 @@ export class Ledger {
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
-  answer(command: Command): CommandResult | null {
+  knownResult(command: Command): CommandResult | null {
     const page = this.pages.get(command.requestId);
     if (page !== undefined) return printResult(page, command);
-    const offlineSale = this.ofRequest(command.requestId);
+    const offlineSale = this.findByRequest(command.requestId);
     if (offlineSale === undefined) return null;
     const result = unreportedResult(offlineSale);
     if (command.op !== 'buy' || itemsText(command) !== itemsText(result)) return reused(command);
@@ -182,7 +182,7 @@ export class Ledger {
   /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
   private asSale(offlineSale: ReserveSale): Sale | null {
     const items = offlineSale.items.flatMap(({ event, category, price, tickets }) => {
-      const pool = this.state().programme.get(event);
+      const pool = this.state().inventory.get(event);
       const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
       return pool === undefined || categoryIndex === -1 ? [] : [{ pool, categoryIndex, price, tickets }];
     });
@@ -225,7 +225,7 @@ function printResult({ sale, copies }: PrintRecord, command: Command): CommandRe
 }
 
 /** Returns a table that holds a single sale and writes all changes to `marks`. */
-function singleSaleTable(find: () => Sale | null, marks: Marks): PrintTable {
+function singleSaleTable(find: () => Sale | null, marks: PrintMarks): PrintTable {
   return {
     find,
     claim: (_, ticketIndex) => marks.claims[ticketIndex]!++,

@@ -461,7 +461,7 @@ class Model {
         return `ok in, ${this.inside(command.event)} inside`;
       }
       case 'event':
-        return this.programme(command.action);
+        return this.inventory(command.action);
       case 'clerk':
         return this.staff(command.action);
       case 'shift':
@@ -473,7 +473,7 @@ class Model {
     return [...this.used].filter(([ticket, { out }]) => !out && ticket.split(' ')[1] === of).length;
   }
 
-  private programme(action: EventAction): string {
+  private inventory(action: EventAction): string {
     if (action.kind === 'create') {
       if (this.pools.has(action.event.id)) return 'not_allowed';
       this.pools.set(action.event.id, modelPool(action.event));
@@ -773,7 +773,7 @@ describe('any log', () => {
         const { tickets, results } = play(values);
         const before = tickets.events();
         for (const { command } of results) {
-          const known = tickets.answer(command);
+          const known = tickets.knownResult(command);
           const [again] = tickets.apply(tickets.applied + 1, batch({ ...command, kiosk, clerk: 'bob', at: 1 }));
           expect(again).toEqual({ ...known, duplicate: true });
         }
@@ -787,11 +787,11 @@ describe('any log', () => {
     fc.assert(
       fc.property(log, buyCommand, (values, command) => {
         const { tickets } = play(values);
-        const before = tickets.answer(command);
+        const before = tickets.knownResult(command);
         const [result] = tickets.apply(tickets.applied + 1, batch(command));
         expect(result!.duplicate === true).toBe(before !== null);
         if (before !== null) expect(result).toEqual({ ...before, duplicate: true });
-        else expect(tickets.answer(command)).toEqual(result);
+        else expect(tickets.knownResult(command)).toEqual(result);
       }),
       { numRuns: RUNS },
     );

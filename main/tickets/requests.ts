@@ -10,7 +10,7 @@ import { RowReader, Rows, RowWriter } from './rows';
 import { type Sales, saleResult, sameItems, soldItems } from './sales';
 
 /** For how many slots the result of a command is kept. Sales and membership changes are kept permanently. */
-export const REFUSALS_KEPT_SLOTS = 100_000;
+export const RESULTS_KEPT_SLOTS = 100_000;
 /** A command that was first issued more than this many slots ago is refused as `expired`, unless its result is known. */
 export const EXPIRY_SLOTS = 50_000;
 
@@ -33,7 +33,7 @@ export class RequestTable {
    */
   lookup(command: Command, slot: Slot): CommandResult | null {
     const { requestId } = command;
-    const sale = this.sales.ofRequest(requestId);
+    const sale = this.sales.findByRequest(requestId);
     if (sale !== null) {
       if (sale.status === 'never') return command.op === 'change' ? withdrawn() : cancelledBuy(command);
       if (command.op !== 'buy' || !sameItems(sale, command.items)) return reused(command);
@@ -47,7 +47,7 @@ export class RequestTable {
 
   /** The items of the buy with this id, if the log has it. */
   findItems(id: RequestId, slot: Slot): readonly BuyItem[] | null {
-    const sale = this.sales.ofRequest(id);
+    const sale = this.sales.findByRequest(id);
     if (sale !== null) return sale.status === 'never' ? null : soldItems(sale).map(({ event, category, n }) => ({ event, category, n }));
     const stored = this.findResult(id, slot);
     if (stored?.result.op !== 'buy') return null;
@@ -64,7 +64,7 @@ export class RequestTable {
   add(slot: Slot, command: Command, result: CommandResult): void {
     const { requestId } = command;
     invariant(
-      this.sales.ofRequest(requestId) === null && this.findResult(requestId, slot) === null,
+      this.sales.findByRequest(requestId) === null && this.findResult(requestId, slot) === null,
       `request ${requestId} takes effect a second time`,
     );
     const table = command.op === 'change' && result.ok ? this.permanent : this.recent;

@@ -170,7 +170,7 @@ describe('a lost reserve', () => {
 
   it('stays lent after a recovery, and frees no number that the lost log may have sold', () => {
     const office = new Office();
-    expect(office.tickets.programme.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
+    expect(office.tickets.inventory.heldBack([{ event: 'match', upTo: 0 }])).toEqual([{ event: 'match', upTo: 10 }]);
     office.apply({ kind: 'recovery', generation: 2, members: bootstrap().members, at: 0, heldBack: [{ event: 'match', upTo: 15 }] });
     expect(office.match).toMatchObject({ lent: 10, heldBack: 15 });
     office.sellOffline('a', '3 match');

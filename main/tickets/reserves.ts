@@ -2,8 +2,8 @@ import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE } from '../../shared/constants';
 import { byDate } from '../../shared/domain/eventTimes';
 import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
+import type { Inventory } from './inventory';
 import type { Pool } from './pool';
-import type { Programme } from './programme';
 
 /** A kiosk whose removal has begun gets no reserve for this long. */
 const LEAVING_MS = 60_000;
@@ -42,7 +42,7 @@ export function numbersOfReserve({ items }: Reserve): Numbers[] {
 /** Tracks which kiosk holds which ticket numbers (escrow; O'Neil, 1986), and keeps the pools' `lent` and `heldBack` counts up to date. */
 export class Reserves {
   constructor(
-    private readonly programme: Programme,
+    private readonly inventory: Inventory,
     private readonly current: ReservesState = { all: [], borrowers: [], alarms: [] },
   ) {}
 
@@ -209,7 +209,7 @@ export class Reserves {
   }
 
   private keptEvents(now: number): readonly string[] {
-    const kept = this.programme.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
+    const kept = this.inventory.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
     return byDate(kept, now).map(({ id }) => id);
   }
 
@@ -218,6 +218,6 @@ export class Reserves {
   }
 
   private pool(event: string): Pool {
-    return this.programme.get(event)!;
+    return this.inventory.get(event)!;
   }
 }

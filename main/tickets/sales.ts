@@ -5,7 +5,7 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import type { Paid } from '../../shared/domain/payment';
-import type { Marks, ReserveSale } from '../../shared/domain/reserves';
+import type { PrintMarks, ReserveSale } from '../../shared/domain/reserves';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaid } from '../../shared/domain/takings';
@@ -112,7 +112,7 @@ export class Sales {
   }
 
   /** Adds an offline sale together with its print marks. */
-  addReported(reported: NewSale, { claims, confirmed, receipts }: Marks): Sale {
+  addReported(reported: NewSale, { claims, confirmed, receipts }: PrintMarks): Sale {
     this.write(reported, 'live');
     const sale = this.read(this.count - 1);
     this.indexNamed(sale);
@@ -149,7 +149,7 @@ export class Sales {
     );
   }
 
-  ofRequest(id: RequestId): Sale | null {
+  findByRequest(id: RequestId): Sale | null {
     const row =
       this.namedByRequest.get(id) ?? this.index.find(id, (candidate) => new RowReader(this.rows.read(candidate)).skip(ROW.id).isAscii(id));
     return row === null ? null : this.read(row);

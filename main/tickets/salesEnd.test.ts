@@ -95,9 +95,9 @@ describe("the log's time", () => {
 });
 
 it('sells the next event with tickets left by default', () => {
-  const preset = (now: number) => tickets.resolve([{ n: 1 }], now);
-  expect(preset(DURING)).toMatchObject({ items: [{ event: 'match' }] });
-  expect(preset(OVER)).toMatchObject({ items: [{ event: 'next' }] });
+  const defaultPool = (now: number) => tickets.resolve([{ n: 1 }], now);
+  expect(defaultPool(DURING)).toMatchObject({ items: [{ event: 'match' }] });
+  expect(defaultPool(OVER)).toMatchObject({ items: [{ event: 'next' }] });
   at(DURING, buy('all', '100 match'));
-  expect(preset(DURING)).toMatchObject({ items: [{ event: 'next' }] });
+  expect(defaultPool(DURING)).toMatchObject({ items: [{ event: 'next' }] });
 });

@@ -7,7 +7,7 @@ import { InvariantError } from '../../shared/invariant';
 import type { Value } from '../log/values';
 import { ALPHA, NO_OP } from '../paxos';
 import { batch, bootstrap, buy, change, event } from './fixtures';
-import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
+import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, SaleMatcher, Tickets } from './index';
 
 /** A state with the bootstrap in slot 1. */
 function opened(...pools: [string, number][]): Tickets {
@@ -61,7 +61,7 @@ it('knows which commands are too new for the version in the log', () => {
     const newer = { ...buy('b', '1 match'), expects: 0 };
     expect(tickets.isTooNew(newer)).toBe(true);
     // That is not certain: this kiosk may be behind.
-    expect(tickets.answer(newer)).toBeNull();
+    expect(tickets.knownResult(newer)).toBeNull();
     tickets.apply(2, { kind: 'version', version: 2 });
     expect(tickets.isTooNew(newer)).toBe(false);
   } finally {
@@ -279,7 +279,7 @@ describe('exactly once', () => {
   it('gives a repeated request the first answer, from any kiosk, and changes nothing', () => {
     const tickets = opened(['match', 10]);
     const first = one(tickets, buy('a', '2 match'));
-    expect(tickets.answer(buy('a', '2 match'))).toEqual(first);
+    expect(tickets.knownResult(buy('a', '2 match'))).toEqual(first);
     const again = one(tickets, buy('a', '2 match', { kiosk: 3, clerk: 'bob', issued: 1, at: 99 }));
     expect(again).toEqual({ ...first, duplicate: true });
     expect(tickets.events()[0]).toMatchObject({ sold: 2 });
@@ -309,46 +309,46 @@ describe('exactly once', () => {
       buy('a', '2 gala'),
       change('a', 'add', 4),
     ]) {
-      expect(tickets.answer(other)).toMatchObject({ ok: false, op: other.op, reason: 'id_reused' });
+      expect(tickets.knownResult(other)).toMatchObject({ ok: false, op: other.op, reason: 'id_reused' });
       expect(one(tickets, other)).toMatchObject({ reason: 'id_reused', duplicate: true });
     }
-    expect(tickets.answer(buy('a', '2 match'))).toEqual(first);
+    expect(tickets.knownResult(buy('a', '2 match'))).toEqual(first);
     expect(tickets.events()[0]).toMatchObject({ sold: 2 });
     run(tickets, buy('r', '99 match'));
-    expect(tickets.answer(buy('r', '98 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.knownResult(buy('r', '98 match'))).toMatchObject({ reason: 'id_reused' });
     run(tickets, change('c', 'add', 4, { outcome: 'already' }));
-    expect(tickets.answer(buy('c', '1 match'))).toMatchObject({ reason: 'id_reused' });
-    expect(tickets.answer(change('c', 'remove', 4))).toMatchObject({ reason: 'id_reused' });
-    expect(tickets.answer(change('c', 'add', 5))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.knownResult(buy('c', '1 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.knownResult(change('c', 'remove', 4))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.knownResult(change('c', 'add', 5))).toMatchObject({ reason: 'id_reused' });
   });
 
   it('refuses a request that is too old, even before it enters the log', () => {
     const tickets = opened(['match', 10]);
     fill(tickets, EXPIRY_SLOTS + 1);
     const late = buy('a', '1 match', { issued: 1 });
-    expect(tickets.answer(late)).toBeNull();
+    expect(tickets.knownResult(late)).toBeNull();
     // Applied in slot EXPIRY_SLOTS + 2: a command issued in slot 1 is one slot too late, one issued in slot 2 is in time.
     const [expired, inTime] = run(tickets, late, buy('b', '1 match', { issued: 2 }));
     expect(expired).toMatchObject({ ok: false, reason: 'expired' });
     expect(inTime).toMatchObject({ ok: true });
-    expect(tickets.answer(late)).toEqual(expired);
-    expect(tickets.answer(buy('c', '1 match', { issued: 1 }))).toMatchObject({ reason: 'expired' });
-    expect(tickets.answer(change('d', 'add', 4, { issued: 1 }))).toMatchObject({ op: 'change', reason: 'expired' });
+    expect(tickets.knownResult(late)).toEqual(expired);
+    expect(tickets.knownResult(buy('c', '1 match', { issued: 1 }))).toMatchObject({ reason: 'expired' });
+    expect(tickets.knownResult(change('d', 'add', 4, { issued: 1 }))).toMatchObject({ op: 'change', reason: 'expired' });
   });
 
   it('remembers sales for ever and refusals for a while, and refuses old requests after that', () => {
     const tickets = opened(['match', 3]);
     run(tickets, buy('sold', '1 match'), buy('refused', '3 match'), change('done', 'add', 1, { outcome: 'already' }));
-    fill(tickets, 2 + REFUSALS_KEPT_SLOTS);
-    expect(tickets.answer(buy('refused', '3 match'))).toMatchObject({ reason: 'not_enough', remaining: 2 });
-    fill(tickets, 3 + REFUSALS_KEPT_SLOTS);
-    expect(tickets.answer(buy('refused', '3 match'))).toMatchObject({ reason: 'expired' });
+    fill(tickets, 2 + RESULTS_KEPT_SLOTS);
+    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'not_enough', remaining: 2 });
+    fill(tickets, 3 + RESULTS_KEPT_SLOTS);
+    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'expired' });
     expect(one(tickets, buy('refused', '2 match'))).toMatchObject({ ok: false, reason: 'expired' });
-    expect(tickets.answer(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
+    expect(tickets.knownResult(buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1' });
     expect(one(tickets, buy('sold', '1 match'))).toMatchObject({ ok: true, sale: '2.1', duplicate: true });
-    expect(tickets.answer(change('done', 'add', 1))).toMatchObject({ ok: true, slot: 2 });
+    expect(tickets.knownResult(change('done', 'add', 1))).toMatchObject({ ok: true, slot: 2 });
     // The late repeat was remembered as a new refusal.
-    expect(tickets.answer(buy('refused', '3 match'))).toMatchObject({ reason: 'id_reused' });
+    expect(tickets.knownResult(buy('refused', '3 match'))).toMatchObject({ reason: 'id_reused' });
   });
 });
 
@@ -358,10 +358,10 @@ describe('change', () => {
     const { members } = bootstrap();
     const add = change('c', 'add', 4);
     const configuration: Value = { kind: 'configuration', command: add, members };
-    expect(tickets.answer(add)).toBeNull();
+    expect(tickets.knownResult(add)).toBeNull();
     expect(tickets.apply(2, configuration)).toEqual([{ ok: true, op: 'change', slot: 2 }]);
     expect(tickets.apply(3, configuration)).toEqual([{ ok: true, op: 'change', slot: 2, duplicate: true }]);
-    expect(tickets.answer(change('c', 'add', 4, { change: { kind: 'add', kiosk: 4, host: '127.0.0.1', port: 7404 } }))).toMatchObject({
+    expect(tickets.knownResult(change('c', 'add', 4, { change: { kind: 'add', kiosk: 4, host: '127.0.0.1', port: 7404 } }))).toMatchObject({
       ok: true,
     });
   });
@@ -386,7 +386,7 @@ describe('change', () => {
     expect(tickets.apply(slot, { kind: 'configuration', command, members: bootstrap().members })).toEqual([
       { ok: true, op: 'change', slot },
     ]);
-    expect(tickets.answer(command)).toEqual({ ok: true, op: 'change', slot });
+    expect(tickets.knownResult(command)).toEqual({ ok: true, op: 'change', slot });
   });
 
   it("gets the leader's answer from the batch if it changes nothing", () => {
@@ -406,7 +406,7 @@ describe('change', () => {
     ]);
     expect(one(tickets, change('plain', 'add', 4))).toMatchObject({ ok: false, reason: 'not_allowed' });
     // The outcome comes from the leader, not the client, so it is not part of the request.
-    expect(tickets.answer(change('unknown_kiosk', 'remove', 7))).toEqual(results[2]);
+    expect(tickets.knownResult(change('unknown_kiosk', 'remove', 7))).toEqual(results[2]);
   });
 });
 
@@ -490,7 +490,7 @@ describe('the hash chain', () => {
       run(asked, buy(id, '1 match'));
       hashes.push(asked.hash);
       run(later, buy(id, '1 match'));
-      promised.push(later.hashLater());
+      promised.push(later.lazyHash());
     }
     for (const at of [1, 0, 3, 4, 2]) expect(promised[at]!()).toBe(hashes[at]);
     expect(later.hash).toBe(asked.hash);

@@ -19,10 +19,10 @@ import type { State } from './commands/handler';
 import { isUsed, removeFromShift } from './commands/reversal';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
+import { Inventory } from './inventory';
 import { Pool, type PoolSpec } from './pool';
-import { Programme } from './programme';
 import { expired, unknownCategory, unknownEvent } from './refusals';
-import { EXPIRY_SLOTS, REFUSALS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
+import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
 import { Reserves } from './reserves';
 import { Reversals } from './reversals';
 import { Rows } from './rows';
@@ -47,7 +47,7 @@ export class Tickets implements State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
-  readonly programme: Programme;
+  readonly inventory: Inventory;
   readonly requests: RequestTable;
   readonly reserves: Reserves;
   private readonly membership: MembershipEntry[];
@@ -71,18 +71,18 @@ export class Tickets implements State {
     this.version = head.version;
     this.siteLocality = head.locality;
     this.membership = [...head.membership];
-    this.programme = new Programme(head.pools.map((state) => Pool.restore(state)));
+    this.inventory = new Inventory(head.pools.map((state) => Pool.restore(state)));
     this.clerks = new Clerks(head.clerks);
     this.shifts = new Shifts(head.openShifts, head.lastShift, rows('shifts'), new Map(head.reportedSince));
-    this.reserves = new Reserves(this.programme, head.reserves);
-    this.sales = new Sales(this.programme.pools, () => this.siteLocality!.currency, rows('sales'));
+    this.reserves = new Reserves(this.inventory, head.reserves);
+    this.sales = new Sales(this.inventory.pools, () => this.siteLocality!.currency, rows('sales'));
     this.reversals = new Reversals(rows('undone'));
     for (const row of this.reversals.afterClose()) removeFromShift(this, this.sales.at(row));
     this.admissions = new Admissions(rows('admissions'));
     this.requests = new RequestTable(
       this.sales,
       new ResultTable(Number.POSITIVE_INFINITY, rows('lasting')),
-      new ResultTable(REFUSALS_KEPT_SLOTS, rows('refusals')),
+      new ResultTable(RESULTS_KEPT_SLOTS, rows('refusals')),
       commandFingerprint,
     );
   }
@@ -107,7 +107,7 @@ export class Tickets implements State {
       hash: this.hash,
       version: this.version,
       locality: this.siteLocality,
-      pools: this.programme.pools.map((pool) => pool.state()),
+      pools: this.inventory.pools.map((pool) => pool.state()),
       membership: this.membership,
       clerks: this.clerks.all(),
       openShifts: this.shifts.openShifts,
@@ -154,16 +154,16 @@ export class Tickets implements State {
 
   /** When the log next needs an entry with the time, so that sales or a hold can end. It is in ms since 1970, or null if never. */
   get deadline(): number | null {
-    return this.programme.deadline;
+    return this.inventory.deadline;
   }
 
   /** The state hash after the last applied slot. */
   get hash(): string {
-    return this.hashLater()();
+    return this.lazyHash()();
   }
 
   /** Returns a function that computes the state hash of the current slot, even if it is called after more slots are applied. */
-  hashLater(): () => string {
+  lazyHash(): () => string {
     return this.chain.lazyHash();
   }
 
@@ -183,7 +183,7 @@ export class Tickets implements State {
   }
 
   /** Returns the result of a command if it is already certain, or null if the command has to go through the log. */
-  answer(command: Command): CommandResult | null {
+  knownResult(command: Command): CommandResult | null {
     return this.requests.lookup(command, this.slot) ?? (this.isExpired(command) ? expired(command) : null);
   }
 
@@ -195,7 +195,7 @@ export class Tickets implements State {
 
   /** Returns all events in the order in which they were added. */
   events(): readonly EventState[] {
-    return this.programme.pools.map((pool) => pool.view());
+    return this.inventory.pools.map((pool) => pool.view());
   }
 
   /** A committed sale by its id, for example 2.1; null for none. */
@@ -215,13 +215,13 @@ export class Tickets implements State {
 
   /** Index of an event among all events, as sales store it; undefined for none. */
   eventIndex(id: string): number | undefined {
-    const index = this.programme.pools.findIndex(({ spec }) => spec.id === id);
+    const index = this.inventory.pools.findIndex(({ spec }) => spec.id === id);
     return index === -1 ? undefined : index;
   }
 
   /** The event with this index, with all categories that it ever had. */
   event(index: number): PoolSpec {
-    return this.programme.pools[index]!.spec;
+    return this.inventory.pools[index]!.spec;
   }
 
   /** Whether somebody would be let in with a ticket. */
@@ -231,7 +231,7 @@ export class Tickets implements State {
 
   /** The sale made by a request; null if it was not sold. */
   findSaleByRequest(id: RequestId): SaleView | null {
-    const sale = this.sales.ofRequest(id);
+    const sale = this.sales.findByRequest(id);
     return sale === null || sale.status === 'never' ? null : this.view(sale);
   }
 
@@ -249,8 +249,8 @@ export class Tickets implements State {
         resolved.push(first);
         continue;
       }
-      const pool = event === undefined ? this.programme.preset(now) : this.programme.get(event);
-      if (pool === undefined) return { ok: false, words: unknownEvent(event ?? '', this.programme.ids) };
+      const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
+      if (pool === undefined) return { ok: false, words: unknownEvent(event ?? '', this.inventory.ids) };
       const found = category ?? pool.categories[0]?.id;
       if (found === undefined || pool.indexOf(found) === -1) return { ok: false, words: unknownCategory(pool, found ?? '') };
       resolved.push({ event: pool.spec.id, category: found, n });
@@ -275,7 +275,7 @@ export class Tickets implements State {
       case 'no-op':
         return [];
       case 'recovery':
-        for (const pool of this.programme.pools) {
+        for (const pool of this.inventory.pools) {
           const soldTo = value.heldBack?.find(({ event }) => event === pool.spec.id)?.upTo;
           this.reserves.markUncertain(pool.spec.id, pool.recover(soldTo, before!.members.length));
         }
@@ -294,8 +294,8 @@ export class Tickets implements State {
     this.version = version;
     this.siteLocality = locality;
     for (const event of events) {
-      invariant(this.programme.get(event.id) === undefined, `event ${event.id} is founded twice`);
-      this.programme.add(new Pool(event));
+      invariant(this.inventory.get(event.id) === undefined, `event ${event.id} is founded twice`);
+      this.inventory.add(new Pool(event));
     }
   }
 
@@ -333,7 +333,7 @@ export class Tickets implements State {
   /** The log's time never goes back, whatever the leaders' clocks say. */
   private advance(now: number): void {
     this.time = Math.max(this.time, now);
-    this.programme.advance(this.time);
+    this.inventory.advance(this.time);
   }
 
   private isExpired(command: Command): boolean {

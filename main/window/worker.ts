@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
-import { chosenPrinter, isOnItsWay } from '../../shared/api/printing';
+import { chosenPrinter, isInProgress } from '../../shared/api/printing';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
 import { appError } from '../../shared/i18n/messages';
@@ -151,7 +151,7 @@ function publishQueue(queue: PrintQueue): void {
   };
   queue.subscribe(({ jobs }) => {
     const before = inFlight;
-    inFlight = jobs.filter(isOnItsWay).length;
+    inFlight = jobs.filter(isInProgress).length;
     if (inFlight === 0 || inFlight !== before) publish();
     else timer ??= setTimeout(publish, VIEW_MS);
   });

@@ -1,4 +1,4 @@
-import { asksClerk, isOnItsWay, type PrintJobView, type PrintReason } from '../../shared/api/printing';
+import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '../../shared/api/printing';
 
 /** The stage `look` means that the printer does not report results, so the clerk has to check the pages. */
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
@@ -9,9 +9,9 @@ export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
  */
 export function printStage(jobs: readonly PrintJobView[], ordered: number): PrintStage {
   if (ordered === 0) return 'ready';
-  const asking = jobs.filter(asksClerk);
+  const asking = jobs.filter(needsClerk);
   if (asking.some(({ reason }) => reason !== 'not_told')) return 'trouble';
-  if (jobs.some(isOnItsWay)) return 'under_way';
+  if (jobs.some(isInProgress)) return 'under_way';
   return asking.length > 0 ? 'look' : 'printed';
 }
 
@@ -20,7 +20,7 @@ const UNCERTAIN_REASONS: readonly (PrintReason | null)[] = ['cancelled', 'aborte
 
 /** Whether a job may have been printed, which only the clerk can confirm. */
 export function mayHavePrinted(job: PrintJobView): boolean {
-  return asksClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
+  return needsClerk(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
 export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
@@ -29,5 +29,5 @@ export type PrintProgress = 'notPrinted' | 'printing' | 'printed';
 export function printProgress(jobs: readonly PrintJobView[], n: number, underWay: boolean): PrintProgress {
   const printed = jobs.flatMap(({ state, tickets }) => (state === 'done' ? tickets : []));
   if (new Set(printed.map(({ event, number }) => `${event}/${number}`)).size >= n) return 'printed';
-  return underWay && !jobs.some(asksClerk) ? 'printing' : 'notPrinted';
+  return underWay && !jobs.some(needsClerk) ? 'printing' : 'notPrinted';
 }

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useRef, useState } from 'react';
 import { allows, PRINT_ACCESS } from '../../shared/api/access';
-import { isOnItsWay, type PrintChoice } from '../../shared/api/printing';
+import { isInProgress, type PrintChoice } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
@@ -154,7 +154,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   /** The last sale for which automatic printing was attempted. */
   const [queued, setQueued] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === soldNow) ?? [];
-  const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isOnItsWay);
+  const underWay = (printsAtOnce && soldNow !== null && soldNow !== queued) || jobs.some(isInProgress);
   const open = useOpenSales(mayPrint, printing ?? (underWay ? soldNow : null));
   // The gate lists its delayed scans itself, because a dialog would stop the scanner.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(

@@ -3,8 +3,8 @@ import { CircleAlert, CircleCheckBig, Eye, Hourglass, Printer as PrinterIcon, Re
 import { useMemo, useRef, useState } from 'react';
 import type { TicketDocument } from '../../shared/api/ipc';
 import {
-  asksClerk,
-  isOnItsWay,
+  isInProgress,
+  needsClerk,
   PAPERS,
   type PrintChoice,
   type PrinterView,
@@ -95,7 +95,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   };
   const receipts = view?.receipts ?? 0;
   const refunded = view?.items.flatMap(({ states }) => states).filter((state) => state === 'void').length ?? 0;
-  const receiptOnItsWay = jobs.some((job) => job.kind === 'receipt' && isOnItsWay(job));
+  const receiptOnItsWay = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
   const unconfirmed = jobs.filter(mayHavePrinted);
   /** The clerk must first confirm what was printed. */
   const needsConfirmation = stage === 'trouble' && unconfirmed.length > 0;
@@ -243,7 +243,7 @@ interface JobLineProps {
 
 /** Progress in one line. */
 function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
-  const asking = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(asksClerk);
+  const asking = stage === 'look' || stage === 'under_way' ? undefined : jobs.find(needsClerk);
   const problem = error ?? (asking === undefined ? null : findJobError(asking, queue.printers));
   if (problem !== null) {
     return (
@@ -258,7 +258,7 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   const printer = findPrinterName(first.printer, queue.printers);
   const count = (some: readonly PrintJobView[]) => some.reduce((sum, { tickets }) => sum + tickets.length, 0);
   if (stage === 'look') {
-    const given = jobs.filter(asksClerk);
+    const given = jobs.filter(needsClerk);
     return (
       <p className="job job-waits" role="status" data-testid="print-job" data-stage={stage}>
         <Eye aria-hidden="true" />

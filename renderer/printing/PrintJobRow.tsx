@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { asksClerk, isOnItsWay, type PrintAnswerKind, type PrinterView, type PrintJobView } from '../../shared/api/printing';
+import { isInProgress, needsClerk, type PrintDecision, type PrinterView, type PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
@@ -33,7 +33,7 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
   const { reason } = job;
   if (reason !== null) return { code: reason, format: () => messages.print.reasons[reason](detailText(job)) };
   const printer = printers.find(({ name }) => name === job.printer);
-  if (!isOnItsWay(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
+  if (!isInProgress(job) || printer === undefined || printer.state === 'ready' || printer.state === 'untold') return null;
   const { state } = printer;
   return { code: state, format: () => `${messages.print.printerStates[state]}. ${messages.print.remedies[state]}` };
 }
@@ -56,7 +56,7 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
   const [voiding, setVoiding] = useState(false);
   const sale = useSaleView(voiding ? job.sale : null);
   const fail = (error: unknown) => setError(toDisplayError(error));
-  const respond = async (answer: PrintAnswerKind) => {
+  const respond = async (answer: PrintDecision) => {
     try {
       await call('printAnswer', { id: job.id, answer });
       setError(null);
@@ -101,19 +101,19 @@ export function PrintJobRow({ job, view, printers }: PrintJobRowProps) {
 interface JobActionsProps {
   readonly job: PrintJobView;
   readonly claimed: boolean;
-  readonly onResponse: (answer: PrintAnswerKind) => void;
+  readonly onResponse: (answer: PrintDecision) => void;
   readonly onVoid: () => void;
 }
 
 function JobActions({ job, claimed, onResponse, onVoid }: JobActionsProps) {
-  const action = (answer: PrintAnswerKind, label: string, primary = false) => (
+  const action = (answer: PrintDecision, label: string, primary = false) => (
     <Button kind={primary ? 'primary' : undefined} onClick={() => onResponse(answer)}>
       {label}
     </Button>
   );
   if (job.state === 'queued') return action('drop', messages.print.drop);
-  if (isOnItsWay(job)) return job.printer === null ? null : action('drop', messages.print.cancelJob);
-  if (!asksClerk(job)) return null;
+  if (isInProgress(job)) return job.printer === null ? null : action('drop', messages.print.cancelJob);
+  if (!needsClerk(job)) return null;
   if (job.kind === 'receipt') {
     return (
       <>

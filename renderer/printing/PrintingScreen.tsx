@@ -1,7 +1,7 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ElsewhereSale } from '../../shared/api/ipc';
-import { asksClerk, isOnItsWay, PAPERS, type PrintQueueView } from '../../shared/api/printing';
+import { isInProgress, needsClerk, PAPERS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
 import { UnprintedRow } from '../features/UnprintedRow';
@@ -21,10 +21,10 @@ interface PrintingScreenProps {
 
 /** Shows the jobs that need attention, the printers, the jobs in progress, and the unprinted tickets of this kiosk and of others. */
 export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: PrintingScreenProps) {
-  const asks = queue.jobs.filter(asksClerk);
+  const asks = queue.jobs.filter(needsClerk);
   /** Sales with a failed job are listed with it. */
   const left = unprinted.filter(({ sale }) => !asks.some((job) => job.sale === sale));
-  const underWay = queue.jobs.filter(isOnItsWay);
+  const underWay = queue.jobs.filter(isInProgress);
   const done = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const rows = (jobs: typeof queue.jobs) => jobs.map((job) => <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />);
   return (

@@ -113,15 +113,15 @@ export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrint
 /**
  * What a clerk can decide about a job: print it again (`copy`), confirm that it was `printed`, or `drop` it and cancel it at the spooler.
  */
-export const PRINT_ANSWERS = ['copy', 'printed', 'drop'] as const;
-export type PrintAnswerKind = (typeof PRINT_ANSWERS)[number];
+export const PRINT_DECISIONS = ['copy', 'printed', 'drop'] as const;
+export type PrintDecision = (typeof PRINT_DECISIONS)[number];
 
 /** Reports whether a job may still be printed without a clerk's help. */
-export function isOnItsWay({ state }: Pick<PrintJobView, 'state'>): boolean {
+export function isInProgress({ state }: Pick<PrintJobView, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
 /** Reports whether a job is waiting for a clerk's decision. */
-export function asksClerk({ state }: Pick<PrintJobView, 'state'>): boolean {
+export function needsClerk({ state }: Pick<PrintJobView, 'state'>): boolean {
   return state === 'failed' || state === 'unknown';
 }

@@ -4,7 +4,7 @@ import type { AppliedReason } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
-import type { Admission, Undoing } from '../domain/sales';
+import type { Admission, ReversalStamp } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
 import type { LogEntryView } from './log';
 /** Why a kiosk or the client responded without a result from the log. After `timeout`, the outcome is unknown. */
@@ -48,7 +48,7 @@ export interface Refusal {
   /** For `wrong_event`: the event on the ticket. */
   readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where that happened. */
-  readonly undone?: Undoing;
+  readonly undone?: ReversalStamp;
 }
 
 /** The final response to a request. */

@@ -4,7 +4,7 @@ import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import type { LoggedDefinition } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, kioskAndAddress, notThat, ParseError, requestOptions, split } from './parsing';
+import { CHANGING_OPTIONS, kioskAndAddress, ParseError, requestOptions, split, unexpectedWord } from './parsing';
 import { quoted } from './typedText';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
@@ -66,7 +66,7 @@ export const change = {
   ],
   parse([word, ...words]): ChangeRequest {
     const kind = CHANGES.find((known) => known === word);
-    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${notThat(word)}`);
+    if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWord(word)}`);
     const { positional, options } = split(words, CHANGING_OPTIONS);
     if (kind !== 'add' && kind !== 'address' && positional.length > 1)
       throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quoted(positional.slice(1).join(' '))}?`);

@@ -3,7 +3,17 @@ import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, freeText, NAME_LETTERS_MAX, notThat, one, ParseError, requestOptions, split, titled } from './parsing';
+import {
+  CHANGING_OPTIONS,
+  freeText,
+  NAME_LETTERS_MAX,
+  onlyWord,
+  ParseError,
+  requestOptions,
+  split,
+  titleCase,
+  unexpectedWord,
+} from './parsing';
 import { quoted } from './typedText';
 
 /** Builds the schema of an action. `pin` is the schema of a plain PIN (in a request) or a hashed one (in the log). */
@@ -72,7 +82,7 @@ export const clerk = {
         const target = clerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
         const permissions: Permission[] = may === undefined ? ['sell', 'reprint', 'admit'] : permitted(may);
-        return { op: 'clerk', action: { kind, target, name: text ?? titled(target), permissions, pin }, ...given };
+        return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...given };
       }
       case 'change': {
         const target = clerkId(positional, kind);
@@ -93,14 +103,14 @@ export const clerk = {
         return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...given };
       }
       default:
-        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${notThat(kind)}`);
+        throw new ParseError(`say what to do with which clerk: clerk add|change|disable|enable <id>${unexpectedWord(kind)}`);
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
 } as const satisfies LoggedDefinition;
 
 function clerkId(positional: readonly string[], kind: string): string {
-  const id = one(positional, `say which clerk: clerk ${kind} <id>`);
+  const id = onlyWord(positional, `say which clerk: clerk ${kind} <id>`);
   if (!clerkIdSchema.safeParse(id).success)
     throw new ParseError(`${quoted(id)} is no clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
   return id;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, namesItsPaper, paperFields, requestFields } from './fields';
+import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {
   op: z.literal('confirm'),
@@ -11,8 +11,8 @@ const fields = {
   /** Set if no paper came out. It lists the copy number of each claim to release. A claim stays if a later one has been made. */
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
-const request = z.strictObject({ ...fields, ...requestFields }).refine(...namesItsPaper);
-const command = z.strictObject({ ...fields, ...commandFields }).refine(...namesItsPaper);
+const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
+const command = z.strictObject({ ...fields, ...commandFields }).refine(...ticketsOrReceipt);
 
 export type ConfirmRequest = z.infer<typeof request>;
 export type ConfirmCommand = z.infer<typeof command>;

@@ -9,13 +9,13 @@ import {
   money,
   NAME_LETTERS_MAX,
   name,
-  notThat,
-  one,
+  onlyWord,
   ParseError,
+  parseInteger,
   requestOptions,
   split,
-  titled,
-  whole,
+  titleCase,
+  unexpectedWord,
 } from './parsing';
 import { quoted } from './typedText';
 
@@ -91,13 +91,13 @@ export const event = {
   parse([kind, ...words], currency): EventRequest {
     const changing = kind === 'create' || kind === 'change';
     if (!changing && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
-      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${notThat(kind)}`);
+      throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWord(kind)}`);
     const { before, text } = changing ? freeText(words, 'name', NAME_LETTERS_MAX) : { before: words, text: undefined };
     const { positional, options } = split(before, [
       ...CHANGING_OPTIONS,
       ...(changing ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIMES.keys()] : []),
     ]);
-    const id = name(one(positional, `say which event: event ${kind} <id>`), 'event');
+    const id = name(onlyWord(positional, `say which event: event ${kind} <id>`), 'event');
     const action = changing ? detailed(kind, id, text, options, currency) : { kind, event: id };
     return { op: 'event', action, ...requestOptions(options) };
   },
@@ -129,9 +129,9 @@ function detailed(
       }),
     );
   const keep = options.get('keep');
-  const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: whole(keep, '--keep', 0, MAX_KEEP) }) };
+  const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: parseInteger(keep, '--keep', 0, MAX_KEEP) }) };
   const changed = times((given, option) => (given === 'none' ? null : time(given, option)));
-  const capacity = size === undefined ? undefined : whole(size, '--capacity', 1, MAX_CAPACITY);
+  const capacity = size === undefined ? undefined : parseInteger(size, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
     if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
     const priced = price === undefined ? [{ category: 'adult', price: 0 }] : prices(price, currency);
@@ -139,9 +139,9 @@ function detailed(
     if (stray !== undefined) throw new ParseError(`--quota names the category ${stray.category}, but --price does not`);
     const categories = priced.map((each) => {
       const quota = limits.find(({ category }) => category === each.category)?.quota ?? null;
-      return { id: each.category, name: titled(each.category), price: each.price, ...(quota === null ? {} : { quota }) };
+      return { id: each.category, name: titleCase(each.category), price: each.price, ...(quota === null ? {} : { quota }) };
     });
-    const created = { id, name: text ?? titled(id), capacity, categories };
+    const created = { id, name: text ?? titleCase(id), capacity, categories };
     return { kind, event: { ...created, ...settings, ...times((text, option) => time(text, option)) } };
   }
   if (
@@ -187,7 +187,7 @@ function quotas(text: string | undefined): { category: string; quota: number | n
   return (text?.split(',') ?? []).map((pair) => {
     const [category = '', quota, ...more] = pair.split('=');
     if (quota === undefined || more.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quoted(pair)}`);
-    return { category: name(category, 'category'), quota: quota === 'none' ? null : whole(quota, '--quota', 1, MAX_CAPACITY) };
+    return { category: name(category, 'category'), quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY) };
   });
 }
 

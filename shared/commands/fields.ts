@@ -40,7 +40,7 @@ export const ticketsSchema = anyTicketsSchema.min(1);
 export const paperFields = { tickets: anyTicketsSchema, receipt: z.literal(true).optional() };
 
 /** Arguments for `refine`, which require either tickets or the receipt, but not both. */
-export const namesItsPaper = [
+export const ticketsOrReceipt = [
   ({ tickets, receipt }: { readonly tickets: readonly unknown[]; readonly receipt?: true | undefined }) =>
     (receipt === true) === (tickets.length === 0),
   'name tickets, or ask for the receipt',

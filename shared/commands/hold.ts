@@ -5,7 +5,7 @@ import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, freeText, holdId, name, one, ParseError, requestOptions, split, whole } from './parsing';
+import { CHANGING_OPTIONS, freeText, holdId, name, onlyWord, ParseError, parseInteger, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
 
 /** A time of day such as 18:30, which means its next occurrence in the site's time zone. */
@@ -70,7 +70,7 @@ export const hold = {
   parse(words): HoldRequest {
     if (words[0] === 'release') {
       const { positional, options } = split(words.slice(1), CHANGING_OPTIONS);
-      const id = one(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
+      const id = onlyWord(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
       return { op: 'hold', action: { kind: 'release', hold: holdId(id) }, ...requestOptions(options) };
     }
     const { before, text } = freeText(words, 'for', HOLDER_LETTERS_MAX);
@@ -81,7 +81,7 @@ export const hold = {
       throw new ParseError('say how many, until when and for whom: hold 4 match --until 18:30 --for Smith');
     if (!request.shape.action.options[0].shape.until.safeParse(time).success)
       throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quoted(time)}`);
-    const tickets = whole(count, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
+    const tickets = parseInteger(count, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
     const named = event === undefined ? {} : { event: name(event, 'event') };
     return { op: 'hold', action: { kind: 'make', ...named, n: tickets, for: text, until: time }, ...requestOptions(options) };
   },

@@ -24,7 +24,7 @@ export function requestOptions(options: ReadonlyMap<string, string>): { id?: str
   if (clerk !== undefined && clerk.length > CLERK_MAX) throw new ParseError(`--clerk takes at most ${CLERK_MAX} letters`);
   return {
     ...(id === undefined ? {} : { id }),
-    ...(timeout === undefined ? {} : { timeoutMs: whole(timeout, '--timeout', 1, MAX_TIMEOUT_MS, ' milliseconds') }),
+    ...(timeout === undefined ? {} : { timeoutMs: parseInteger(timeout, '--timeout', 1, MAX_TIMEOUT_MS, ' milliseconds') }),
     ...(clerk === undefined ? {} : { clerk }),
   };
 }
@@ -52,7 +52,7 @@ export function split(words: readonly string[], known: readonly string[]): { pos
 }
 
 /** Parses an integer in [min, max]. `option` and `unit` appear in the error message. @throws ParseError */
-export function whole(text: string, option: string, min: number, max: number, unit = ''): number {
+export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
   const value = numeral(text);
   if (Number.isNaN(value) || value < min || value > max) {
     const range = max === Number.MAX_SAFE_INTEGER ? `from ${min} on` : `from ${min} to ${max}${unit}`;
@@ -122,7 +122,7 @@ export function freeText(
 }
 
 /** Returns the only positional word. @throws ParseError with the message `otherwise` if there is none, or more than one */
-export function one(positional: readonly string[], otherwise: string): string {
+export function onlyWord(positional: readonly string[], otherwise: string): string {
   const [word, ...more] = positional;
   if (word === undefined) throw new ParseError(otherwise);
   if (more.length > 0) throw new ParseError(`${otherwise}; what is ${quoted(more.join(' '))}?`);
@@ -130,7 +130,7 @@ export function one(positional: readonly string[], otherwise: string): string {
 }
 
 export function ticketCode(positional: readonly string[], op: string): string {
-  const text = one(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
+  const text = onlyWord(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
   if (text.length > CODE_LETTERS_MAX) throw new ParseError(`a code has at most ${CODE_LETTERS_MAX} letters`);
   return text;
 }
@@ -142,17 +142,17 @@ export function gateOption(options: ReadonlyMap<string, string>): { gate?: strin
 }
 
 /** Derives a display name from an id: `first-night` becomes "First night". */
-export function titled(id: string): string {
+export function titleCase(id: string): string {
   const words = id.replace(/[._-]+/g, ' ').trim();
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-export function notThat(kind: string | undefined): string {
+export function unexpectedWord(kind: string | undefined): string {
   return kind === undefined ? '' : `, not ${quoted(kind)}`;
 }
 
 /** Parses a command without arguments. */
-export function offline<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
+export function noArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
   if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quoted(words.join(' '))}?`);
   return { op };
 }
@@ -183,5 +183,5 @@ function address(text: string): { host: string; port: number } {
 /** A ticket number of an event, typed as `event=N`. */
 export function eventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
-  return { event: name(event, 'event'), upTo: whole(upTo, `${event}=N`, 0, MAX_CAPACITY) };
+  return { event: name(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
-import { commandFields, namesItsPaper, paperFields, requestFields } from './fields';
+import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
-const request = z.strictObject({ ...fields, ...requestFields }).refine(...namesItsPaper);
-const command = z.strictObject({ ...fields, ...commandFields }).refine(...namesItsPaper);
+const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
+const command = z.strictObject({ ...fields, ...commandFields }).refine(...ticketsOrReceipt);
 
 export type PrintRequest = z.infer<typeof request>;
 export type PrintCommand = z.infer<typeof command>;
@@ -14,7 +14,7 @@ export interface PrintResult extends Applied<'print'> {
   /** For each ticket, or for the receipt: 0 is the original, n is COPY n. */
   readonly copies: readonly number[];
 }
-export type PrintAnswer = ResponseTo<PrintResult>;
+export type PrintResponse = ResponseTo<PrintResult>;
 
 /**
  * Claims tickets or a receipt for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, and later
@@ -27,5 +27,5 @@ export const print = {
   notDone: 'printed',
   request,
   command,
-  formatResponse: ({ sale, copies, requestId }: PrintAnswer) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
+  formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
 } as const satisfies LoggedDefinition;

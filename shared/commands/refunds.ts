@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type PaymentKind, plainMoney } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { name, one, split } from './parsing';
+import { name, onlyWord, split } from './parsing';
 
 const request = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
 
@@ -40,7 +40,7 @@ export const refunds = {
   help: [{ use: 'refunds [event]', does: 'what is left to refund of cancelled events; void refunds it' }],
   parse(words): RefundsRequest {
     const { positional } = split(words, []);
-    return { op: 'refunds', ...(positional.length === 0 ? {} : { event: name(one(positional, 'refunds takes one event'), 'event') }) };
+    return { op: 'refunds', ...(positional.length === 0 ? {} : { event: name(onlyWord(positional, 'refunds takes one event'), 'event') }) };
   },
   formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
     if (sales === 0) return 'nothing is left to refund';

@@ -3,7 +3,7 @@ import { type RequestId, saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
-import { CHANGING_OPTIONS, one, requestOptions, saleId, split } from './parsing';
+import { CHANGING_OPTIONS, onlyWord, requestOptions, saleId, split } from './parsing';
 
 const request = z.strictObject({
   op: z.literal('reprint'),
@@ -31,7 +31,7 @@ export const reprint = {
   help: [{ use: 'reprint <sale> [--id ID] [--timeout MS]', does: 'print its tickets again, marked COPY n' }],
   parse(words): ReprintRequest {
     const { positional, options } = split(words, CHANGING_OPTIONS);
-    const sale = saleId(one(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
+    const sale = saleId(onlyWord(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
     return { op: 'reprint', sale, ...requestOptions(options) };
   },
   formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>

@@ -6,7 +6,7 @@ import { centsSchema } from '../domain/payment';
 import type { Counted } from '../domain/shifts';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, freeText, money, notThat, one, ParseError, requestOptions, split, whole } from './parsing';
+import { CHANGING_OPTIONS, freeText, money, onlyWord, ParseError, parseInteger, requestOptions, split, unexpectedWord } from './parsing';
 
 const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   z.discriminatedUnion('kind', [
@@ -74,7 +74,7 @@ export const shift = {
         return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...requestOptions(options) };
       }
       default:
-        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${notThat(kind)}`);
+        throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWord(kind)}`);
     }
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
@@ -82,12 +82,12 @@ export const shift = {
 } as const satisfies LoggedDefinition;
 
 function amount(positional: readonly string[], otherwise: string, currency: string | null): number {
-  return money(one(positional, otherwise), 'that', currency);
+  return money(onlyWord(positional, otherwise), 'that', currency);
 }
 
 function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
   const number = options.get('shift');
-  return number === undefined ? {} : { shift: whole(number, '--shift', 1, 0xffff_ffff) };
+  return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
 }
 
 export function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {

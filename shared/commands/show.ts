@@ -4,7 +4,7 @@ import type { EventState } from '../domain/events';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { name, ParseError, split, whole } from './parsing';
+import { name, ParseError, parseInteger, split } from './parsing';
 import { quoted } from './typedText';
 
 /** Most log entries in one answer. */
@@ -57,8 +57,8 @@ export const show = {
     return {
       op: 'show',
       ...(event === undefined ? {} : { event: name(event, 'event') }),
-      ...(from === undefined ? {} : { from: whole(from, '--from', 1, Number.MAX_SAFE_INTEGER) }),
-      ...(last === undefined ? {} : { last: whole(last, '--last', 1, SHOW_ENTRIES_MAX) }),
+      ...(from === undefined ? {} : { from: parseInteger(from, '--from', 1, Number.MAX_SAFE_INTEGER) }),
+      ...(last === undefined ? {} : { last: parseInteger(last, '--last', 1, SHOW_ENTRIES_MAX) }),
     };
   },
   /** Formats only the first line. `showLines` adds the log entries. */

@@ -9,7 +9,7 @@ import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { commandFields, requestFields, ticketsSchema } from './fields';
-import { CHANGING_OPTIONS, freeText, name, ParseError, requestOptions, saleId, split, whole } from './parsing';
+import { CHANGING_OPTIONS, freeText, name, ParseError, parseInteger, requestOptions, saleId, split } from './parsing';
 import { quoted } from './typedText';
 
 const fields = {
@@ -98,7 +98,7 @@ export const voidSale = {
 function parseTicket(text: string): { event?: string; number: number } {
   const [last = '', event, ...more] = text.split('/').reverse();
   if (more.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quoted(text)}`);
-  const number = whole(last, '--ticket', 1, MAX_CAPACITY);
+  const number = parseInteger(last, '--ticket', 1, MAX_CAPACITY);
   return event === undefined ? { number } : { event: name(event, 'event'), number };
 }
 

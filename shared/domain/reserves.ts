@@ -42,7 +42,7 @@ const marksSchema = z.strictObject({
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
   receipts: z.int().min(0),
 });
-export type Marks = z.infer<typeof marksSchema>;
+export type PrintMarks = z.infer<typeof marksSchema>;
 
 /** A sale that a kiosk made offline, from its reserve. */
 export const reserveSaleSchema = z.strictObject({

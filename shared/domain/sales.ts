@@ -17,4 +17,4 @@ export interface Admission {
 }
 
 /** When, where and by whom a sale was refunded or cancelled. */
-export type Undoing = Admission;
+export type ReversalStamp = Admission;

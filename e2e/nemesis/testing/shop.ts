@@ -69,7 +69,7 @@ export class Shop {
 
   /** A kiosk's answer to a repeated request without the log; null if it needs the log. */
   known(issued: Issued): Response | null {
-    const result = this.tickets.answer(commandOf(issued));
+    const result = this.tickets.knownResult(commandOf(issued));
     return result === null ? null : answerOf(issued.call.op, issued.call.requestId, result);
   }
 

@@ -10,7 +10,7 @@ const SECRETS_END = 2 ** 32;
 
 /** Without an event, tickets from a hold are for the event of the hold. */
 function ofHold({ items, hold }: BuyRequest, deps: HandlerDeps): BuyRequest['items'] {
-  const event = hold === undefined ? undefined : deps.engine.tickets.programme.hold(hold)?.pool.spec.id;
+  const event = hold === undefined ? undefined : deps.engine.tickets.inventory.hold(hold)?.pool.spec.id;
   return event === undefined ? items : items.map((item) => ({ event, ...item }));
 }
 
@@ -23,7 +23,7 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
   // The same request, if it was made before and has no result yet.
   const pending = deps.engine.pending(requestId);
   const earlier = pending?.op === 'buy' ? pending : null;
-  const soldHere = deps.engine.escrow.ledger.ofRequest(requestId);
+  const soldHere = deps.engine.escrow.ledger.findByRequest(requestId);
   const before = soldHere === undefined ? (earlier?.items ?? deps.engine.tickets.findItems(requestId)) : askedItems(soldHere);
   const resolved = deps.engine.tickets.resolve(ofHold(request, deps), base.at, before);
   if (!resolved.ok) return refuse('bad_request', resolved.words);
@@ -50,7 +50,7 @@ export async function resubmitBuy(command: BuyCommand, restored: boolean, submit
   const refusal = await submitter.checkReady('buy', requestId);
   if (refusal !== null) return refusal;
   // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
-  if (restored && deps.engine.escrow.ledger.ofRequest(requestId) === undefined && !(await deps.driver.confirm()))
+  if (restored && deps.engine.escrow.ledger.findByRequest(requestId) === undefined && !(await deps.driver.confirm()))
     return refusing('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
   return submitBuy(command, submitter, deps);
 }
@@ -71,6 +71,6 @@ async function submitBuy(command: BuyCommand, submitter: Submitter, deps: Handle
   return resultResponse(
     'buy',
     requestId,
-    deps.engine.escrow.ledger.answer(command) ?? deps.engine.tickets.answer(command) ?? outcome.result,
+    deps.engine.escrow.ledger.knownResult(command) ?? deps.engine.tickets.knownResult(command) ?? outcome.result,
   );
 }

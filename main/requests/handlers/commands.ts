@@ -38,7 +38,7 @@ export async function print(
   const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
   const cancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
   // A claim that is already in the log keeps its result.
-  if (cancelled && deps.engine.tickets.answer(command) === null)
+  if (cancelled && deps.engine.tickets.knownResult(command) === null)
     return refusing('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
   return submitter.submit(command, timeoutMs);
 }

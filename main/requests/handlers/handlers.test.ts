@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
-import { Programme } from '../../tickets/programme';
+import { Inventory } from '../../tickets/inventory';
 import { recover } from './recover';
 import { show } from './show';
 import type { HandlerDeps } from './submitter';
@@ -18,7 +18,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },
-    engine: { tickets: { events: () => events, programme: new Programme() }, problem: null, guard: { soldAt: null } },
+    engine: { tickets: { events: () => events, inventory: new Inventory() }, problem: null, guard: { soldAt: null } },
     driver: { view: () => replica, input: ({ heldBack }: { heldBack: unknown }) => recovered.push(heldBack) },
     feed: { view: { role: 'follower' } },
     links: { relink: () => {} },

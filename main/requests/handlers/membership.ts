@@ -56,7 +56,7 @@ export class Membership {
     const refuse = refusing('change', requestId);
     const problem = this.deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    if (!this.deps.engine.tickets.answer(command)?.ok) return this.submit('change', command, onProgress);
+    if (!this.deps.engine.tickets.knownResult(command)?.ok) return this.submit('change', command, onProgress);
     if (change.kind === 'leader' && this.deps.driver.view().leader !== change.kiosk)
       return refuse('not_allowed', messageFields('not_leading', change.kiosk));
     if (!this.deps.driver.view().inForce) return refuse('timeout', messageFields('unknown_yet', requestId));

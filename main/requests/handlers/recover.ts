@@ -29,7 +29,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
     const asked = silent.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', messageFields('recover_asks', site, asked, away));
   }
-  const sold = deps.engine.tickets.programme.heldBack(heldBack);
+  const sold = deps.engine.tickets.inventory.heldBack(heldBack);
   const at = recoveryTime(deps.engine.guard.soldAt, Date.now());
   deps.driver.input({ type: 'recover', at, ...(sold.length === 0 ? {} : { heldBack: sold }) });
   const { generation } = deps.driver.view();

@@ -93,7 +93,7 @@ export class Submitter {
   async outcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
     // Not final: another kiosk may know this request, if this one is behind.
-    if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.answer(command) === null)
+    if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusing(op, requestId)('no_majority', messageFields('not_yet'));
     const unsaved = await this.outbox.save(command);
     if (unsaved !== null) return unsaved;

@@ -88,7 +88,7 @@ function findUnreportedTicket(state: State, { sale, event, number }: Scanned): F
   if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
   if (reserve.state === 'stolen') return refused('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
   const key = unreportedKey(state, event, number);
-  const pool = state.programme.get(event)!;
+  const pool = state.inventory.get(event)!;
   return { ok: true, pool, key, returned: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
 }
 
@@ -96,8 +96,8 @@ function findUnreportedTicket(state: State, { sale, event, number }: Scanned): F
  * Returns the admission key of a ticket whose sale is not reported yet. Such a sale has no row, so the key is derived from the event and
  * the ticket number, in a range above all row numbers.
  */
-export function unreportedKey({ programme }: State, event: string, number: number): TicketKey {
-  return { sale: 2 ** 31 + programme.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
+export function unreportedKey({ inventory }: State, event: string, number: number): TicketKey {
+  return { sale: 2 ** 31 + inventory.ids.indexOf(event) * MAX_CAPACITY + number, ticketIndex: 0 };
 }
 
 /** Reports whether a gate has admitted somebody with this number while its sale was not reported yet. */

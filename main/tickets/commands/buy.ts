@@ -17,11 +17,11 @@ export const buy: CommandHandler<BuyCommand> = {
   fingerprint: ({ items }) => [items],
 
   apply(state, command, slot, index) {
-    const { programme, shifts, sales, locality } = state;
+    const { inventory, shifts, sales, locality } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
     const { wanted, lines, total } = order;
-    const held = command.hold === undefined ? null : programme.hold(command.hold);
+    const held = command.hold === undefined ? null : inventory.hold(command.hold);
     if (command.hold !== undefined && (held === null || !wanted.has(held.pool))) return unknownHold('buy', command.hold);
     const demands = [...wanted].map(([pool, n]) => ({
       pool,
@@ -52,7 +52,7 @@ export const buy: CommandHandler<BuyCommand> = {
     if (recalled !== null) return recalled;
     if (held !== null) {
       held.pool.holds.take(held.hold, wanted.get(held.pool));
-      programme.updateDeadline();
+      inventory.updateDeadline();
     }
     const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
     const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, remaining: items[0]!.pool.left, items };
@@ -74,13 +74,13 @@ interface Order {
 }
 
 /** Resolves the items of a buy, and refuses it if an event or a category is not on sale. */
-export function resolveOrder({ programme }: State, command: BuyCommand): Order | Refused {
+export function resolveOrder({ inventory }: State, command: BuyCommand): Order | Refused {
   const wanted = new Map<Pool, number>();
   const lines: Omit<SaleItem, 'tickets'>[] = [];
   let total = 0;
   for (const { event, category, n } of command.items) {
-    const pool = programme.get(event);
-    if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, programme.ids));
+    const pool = inventory.get(event);
+    if (pool === undefined) return refused('buy', 'unknown_event', unknownEvent(event, inventory.ids));
     const closed = notOnSale('buy', pool);
     if (closed !== null) return closed;
     const categoryIndex = pool.indexOf(category);

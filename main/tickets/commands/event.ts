@@ -15,19 +15,19 @@ const MAX_CATEGORIES = 200;
 export const event: CommandHandler<EventCommand> = {
   fingerprint: ({ action }) => [action],
 
-  apply({ programme, now }, { action }, slot) {
+  apply({ inventory, now }, { action }, slot) {
     if (action.kind === 'create') {
       const { event } = action;
-      if (programme.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
-      if (programme.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
+      if (inventory.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
+      if (inventory.pools.length >= MAX_EVENTS) return refused('event', 'not_allowed', messageFields('events_full', MAX_EVENTS));
       const duplicate = findDuplicateId(event.categories);
       if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
       if (endsBeforeStart(event)) return refused('event', 'not_allowed', messageFields('ends_first'));
-      programme.add(new Pool(event));
+      inventory.add(new Pool(event));
       return { ok: true, op: 'event', event: event.id, slot };
     }
-    const pool = programme.get(action.event);
-    if (pool === undefined) return refused('event', 'unknown_event', unknownEvent(action.event, programme.ids));
+    const pool = inventory.get(action.event);
+    if (pool === undefined) return refused('event', 'unknown_event', unknownEvent(action.event, inventory.ids));
     switch (action.kind) {
       case 'cancel':
         pool.cancel();
@@ -45,7 +45,7 @@ export const event: CommandHandler<EventCommand> = {
         break;
       }
     }
-    programme.updateDeadline();
+    inventory.updateDeadline();
     return { ok: true, op: 'event', event: action.event, slot };
   },
 };

@@ -3,7 +3,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { Locality } from '../../../shared/domain/site';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
-import type { Programme } from '../programme';
+import type { Inventory } from '../inventory';
 import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
 import type { Reversals } from '../reversals';
@@ -19,7 +19,7 @@ export interface State {
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
-  readonly programme: Programme;
+  readonly inventory: Inventory;
   readonly clerks: Clerks;
   readonly shifts: Shifts;
   readonly requests: RequestTable;

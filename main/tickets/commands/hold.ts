@@ -13,14 +13,14 @@ export const hold: CommandHandler<HoldCommand> = {
   fingerprint: ({ action }) => (action.kind === 'release' ? [action] : [action.event, action.n, action.for]),
 
   apply(state, command, slot, index) {
-    const { programme, now } = state;
+    const { inventory, now } = state;
     const { action } = command;
     if (action.kind === 'release') {
-      const found = programme.hold(action.hold);
+      const found = inventory.hold(action.hold);
       if (found === null) return unknownHold('hold', action.hold);
       const { pool, hold: released } = found;
       pool.holds.take(released);
-      programme.updateDeadline();
+      inventory.updateDeadline();
       return {
         ok: true,
         op: 'hold',
@@ -33,8 +33,8 @@ export const hold: CommandHandler<HoldCommand> = {
       };
     }
     const { event, n, until } = action;
-    const pool = programme.get(event);
-    if (pool === undefined) return refused('hold', 'unknown_event', unknownEvent(event, programme.ids));
+    const pool = inventory.get(event);
+    if (pool === undefined) return refused('hold', 'unknown_event', unknownEvent(event, inventory.ids));
     const demand = { pool, n, available: pool.available };
     const refusal = notOnSale('hold', pool) ?? checkAvailability(state, command, demand);
     if (refusal !== null) return refusal;
@@ -46,7 +46,7 @@ export const hold: CommandHandler<HoldCommand> = {
     if (recalled !== null) return recalled;
     const id = `${slot}.${index}`;
     pool.holds.add({ id, n, for: action.for, until });
-    programme.updateDeadline();
+    inventory.updateDeadline();
     return { ok: true, op: 'hold', hold: id, event, n, until, remaining: pool.left, slot };
   },
 };

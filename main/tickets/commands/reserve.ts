@@ -93,9 +93,9 @@ export const importSale: CommandHandler<ImportCommand> = {
 
 /** Records an offline sale with its original time, clerk, shift and prices. Does nothing if the sale is already recorded. */
 function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, index: number): Report {
-  const { sales, programme, shifts, reserves } = state;
+  const { sales, inventory, shifts, reserves } = state;
   if (sales.reported(offlineSale) !== null) return { sales: [], notes: [] };
-  const lost = offlineSale.items.find(({ event }) => programme.get(event) === undefined);
+  const lost = offlineSale.items.find(({ event }) => inventory.get(event) === undefined);
   if (lost !== undefined) {
     const note: Note = { kind: 'event_lost', sale: offlineSale.sale, event: lost.event };
     if (!reserves.alarms.some((alarm) => alarm.note.sale === offlineSale.sale)) reserves.alarms.push({ note, at: state.now });
@@ -111,7 +111,7 @@ function recordOfflineSale(state: State, offlineSale: ReserveSale, slot: Slot, i
   const name = sales.recordedId(offlineSale);
   const { requestId, notes } = claimRequest(state, offlineSale, name, slot, index);
   const items = offlineSale.items.map(({ event, category, price, tickets }) => {
-    const pool = programme.get(event)!;
+    const pool = inventory.get(event)!;
     const categoryIndex = pool.ensureCategory(category, price);
     pool.tally(categoryIndex, tickets.length);
     for (const number of tickets) {
@@ -146,7 +146,7 @@ function claimRequest(
 ): { requestId: string; notes: Note[] } {
   const { requestId, kiosk, clerk } = offlineSale;
   const spareId = `reserve:${sale}:${offlineSale.secret}`;
-  const earlier = state.sales.ofRequest(requestId);
+  const earlier = state.sales.findByRequest(requestId);
   if (earlier === null) return { requestId: state.requests.findResult(requestId, slot)?.result.ok ? spareId : requestId, notes: [] };
   if (earlier.status === 'never' || earlier.status === 'cancelled')
     return { requestId: spareId, notes: [{ kind: 'request_cancelled', sale }] };
@@ -165,9 +165,9 @@ function claimRequest(
  * @returns another sale that has the same number, or null
  */
 function claimNumber(state: State, pool: Pool, number: number): Sale | null {
-  const { sales, reserves, programme } = state;
+  const { sales, reserves, inventory } = state;
   if (reserves.takeSold(pool.spec.id, number) || pool.takeIfFree(number)) return null;
-  const matcher = new SaleMatcher({ event: programme.pools.indexOf(pool), ticket: number });
+  const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool), ticket: number });
   const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
     const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
     return !sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex);

@@ -32,7 +32,7 @@ export const cancel: CommandHandler<CancelCommand> = {
       slot,
     });
     if (target === requestId) return notCancellable(target);
-    const sale = sales.ofRequest(target);
+    const sale = sales.findByRequest(target);
     if (sale === null) {
       const settled = requests.findResult(target, slot);
       if (settled?.result.ok) return notCancellable(target);

@@ -4,7 +4,7 @@ import { byDate } from '../../shared/domain/eventTimes';
 import type { Pool } from './pool';
 
 /** The pools of all events, in the order in which they were added. None is ever removed, because old sales refer to them. */
-export class Programme {
+export class Inventory {
   readonly pools: Pool[];
   private readonly byId: Map<string, Pool>;
   private next = Number.POSITIVE_INFINITY;
@@ -27,7 +27,7 @@ export class Programme {
    * Returns the pool for a buy that names no event: the next event that has tickets on sale. If there is none, it falls back to the next
    * open event, and then to the next event.
    */
-  preset(now: number): Pool | undefined {
+  defaultPool(now: number): Pool | undefined {
     const next = (pools: readonly Pool[]) =>
       byDate(
         pools.map((pool) => ({ ...pool.spec, pool })),
