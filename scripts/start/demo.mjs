@@ -65,7 +65,7 @@ export async function fetchMembers(siteFile) {
 
 /** Adds a new season if the sales of all events have ended. @param {string} siteFile @returns whether it did */
 export async function renewSeason(siteFile) {
-  const shown = /** @type {import('../../shared/commands/show').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
+  const shown = /** @type {import('../../shared/api/responses').ShowResponse | null} */ (await sendCommand(siteFile, 'show'));
   if (shown === null || shown.state.events.some(({ ended }) => !ended)) return false;
   for (const { id, name, starts, capacity, categories } of seasonFrom(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
