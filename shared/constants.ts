@@ -1,3 +1,5 @@
+// This file must not import schemas, because the page loads it at start-up.
+
 /** Kiosk ids are whole numbers from 1 to 255. */
 export const KIOSK_ID_MAX = 255;
 
@@ -14,7 +16,7 @@ export const NAME_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
 export const REQUEST_ID = /^[A-Za-z0-9._:-]{1,64}$/;
 
-/** Most bytes of JSON in one message between kiosks. Longer data are sent in pages. */
+/** The maximum number of bytes of JSON in one message between kiosks. Longer data are sent in pages. */
 export const PAGE_BYTES = 256 * 1024;
 
 /** Version of the protocol between kiosks. The handshake refuses others. */
@@ -28,24 +30,24 @@ export const RESERVES_VERSION = 2;
 /** Warnings about a certificate begin this long before it expires. */
 export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;
 
-/** Most tickets of an event, and highest price of a ticket. */
+/** The maximum number of tickets of an event, and the highest price of a ticket in cents. */
 export const MAX_CAPACITY = 1_000_000;
 export const MAX_PRICE_CENTS = 10_000_000;
 
-/** Most tickets in a kiosk's reserve: of one event, and of all events together. */
+/** The maximum number of tickets in a kiosk's reserve: of one event, and of all events together. */
 export const MAX_KEEP = 500;
 export const MAX_RESERVE = 999;
 
-/** Most tickets in one buy. */
+/** The maximum number of tickets in one buy. */
 export const MAX_TICKETS_PER_BUY = 100;
-/** Most lines (event and category) in one buy. */
+/** The maximum number of lines (event and category) in one buy. */
 export const MAX_ITEMS_PER_BUY = 20;
 
 export const MAX_REASON_LETTERS = 200;
-/** Longest name of somebody for whom tickets are held. */
+/** The longest name of somebody for whom tickets are held. */
 export const HOLDER_LETTERS_MAX = 80;
 
-/** Longest text that can be a ticket code. */
+/** The longest text that can be a ticket code. */
 export const CODE_LETTERS_MAX = 512;
 
 /** What clerks may do. Somebody with `clerks` is a manager, and can give all permissions. */

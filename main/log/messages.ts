@@ -25,7 +25,7 @@ export const messageSchema = z.discriminatedUnion('t', [
 export type Message = z.infer<typeof messageSchema>;
 
 /** Most incarnations of a kiosk in a handshake. */
-export const REMEMBERED_MAX = 1_000;
+const REMEMBERED_MAX = 1_000;
 
 /** Which log a kiosk has, and when it was in use. Each recovery begins another log. */
 export const logStatusSchema = z.object({

@@ -27,7 +27,7 @@ const SALE: SaleView = {
   payment: { kind: 'cash', given: 5000, change: 2600, rounding: 0 },
   shift: null,
   receipts: 0,
-  undone: [],
+  reversals: [],
   items: [
     {
       event: 'ucla',

@@ -63,7 +63,7 @@ class Log {
       payment: { kind: 'card', given: 1200 * tickets, change: 0, rounding: 0 },
       shift: null,
       receipts: 0,
-      undone: [],
+      reversals: [],
       items: [
         {
           ...line,

@@ -29,7 +29,7 @@ const SHIFT_COLUMNS = [
 
 /** Sales per page while a file is written. */
 const PAGE_SALES = 200;
-/** Most shifts in one file: several seasons. */
+/** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 
 export interface ExportDeps {
@@ -87,7 +87,7 @@ async function salesTable(query: Omit<SearchQuery, 'limit' | 'before'>, texts: C
 function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
   return sale.items.flatMap((item) => {
     const left = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
-    const reversed = sale.undone.flatMap((reversal) =>
+    const reversed = sale.reversals.flatMap((reversal) =>
       reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
         .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), undoing: reversal })),

@@ -295,7 +295,7 @@ describe('reports', () => {
             name: `Gate ${kiosk}`,
             ...figures(
               sales.filter((sale) => sale.kiosk === kiosk),
-              voids.filter((sale) => sale.undone[0]?.kiosk === kiosk),
+              voids.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
             ),
           });
         for (const clerk of [...CLERKS, 'max'])

@@ -5,7 +5,7 @@ import type { Engine } from '../engine';
 import { needsPrinting, saleId, type Tickets } from '../tickets';
 
 /** After a start, only this many sales are searched, because unprinted sales are recent. */
-export const LOOK_BACK_SALES = 20_000;
+const LOOK_BACK_SALES = 20_000;
 
 /**
  * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so these sales are offered again

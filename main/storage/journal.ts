@@ -28,7 +28,7 @@ const headSchema = z.strictObject({
   kiosk: kioskIdSchema,
   uid: z.string(),
   incarnation: incarnationSchema,
-  /** Highest ballot promised or accepted before this segment, this kiosk's own included. */
+  /** The highest ballot promised or accepted before this segment, this kiosk's own included. */
   promised: ballotSchema,
   signed: bootstrapSchema.nullable(),
   chosen: z.int().min(0),
@@ -69,7 +69,7 @@ export class Summary {
 /** What the store needs to know to decide when a segment can be deleted. */
 export interface SegmentInfo {
   readonly number: number;
-  /** Highest slot of its entries. */
+  /** The highest slot of its entries. */
   highest: Slot;
 }
 

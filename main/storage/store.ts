@@ -66,7 +66,7 @@ interface Opened {
   readonly highWaterMark: HighWaterMark;
   readonly ledgerFile: LedgerFile;
   readonly ledger: readonly LedgerRecord[];
-  /** Highest promise in the deleted segments. */
+  /** The highest promise in the deleted segments. */
   readonly promisedBefore: Ballot;
   readonly rejoins: boolean;
 }

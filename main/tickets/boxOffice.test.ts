@@ -315,7 +315,7 @@ describe('shifts', () => {
         },
       });
       expect(at.shifts.view(2)).toMatchObject({ expected: 800, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
-      expect(at.sale('7.1')).toMatchObject({ status: 'void', undone: [{ clerk: 'bob', approver: 'eve', reason: 'rain', slot: 8 }] });
+      expect(at.sale('7.1')).toMatchObject({ status: 'void', reversals: [{ clerk: 'bob', approver: 'eve', reason: 'rain', slot: 8 }] });
       expect(one(at, shift({ kind: 'close', shift: 2, counted: 0 }))).toMatchObject({
         closed: { z: 1, expected: 800, counted: 0, difference: -800 },
       });
@@ -688,7 +688,7 @@ describe('refunds', () => {
       expect(at.sale('3.1')).toMatchObject({
         status: 'live',
         total: 2_900,
-        undone: [{ total: 1_200, items: [{ tickets: [2] }] }],
+        reversals: [{ total: 1_200, items: [{ tickets: [2] }] }],
         items: [{ states: ['good', 'void'] }, { states: ['good'] }],
       });
       expect(at.shifts.view(1)).toMatchObject({ expected: 1_700, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });

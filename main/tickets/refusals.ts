@@ -7,7 +7,7 @@ import { type Sale, saleId } from './sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;
 
-/** Most names listed in a message before it says how many more there are. */
+/** The maximum number of names listed in a message before it says how many more there are. */
 const NAMES_MAX = 12;
 
 /** The names to list, and how many were left out. */

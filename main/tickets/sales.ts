@@ -478,7 +478,7 @@ export function saleView(sale: Sale, reversals: readonly Reversal[], isUsed: (ti
     payment,
     shift,
     receipts,
-    undone: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
+    reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);
       return { at, slot, kiosk, clerk, approver, reason, total: totalPrice(part), items: soldItems(part) };
     }),

@@ -163,7 +163,7 @@ describe('buy', () => {
       payment: { kind: 'cash', given: 2_200, change: 0, rounding: 0 },
       shift: null,
       receipts: 0,
-      undone: [],
+      reversals: [],
       items: [
         {
           ...line,
@@ -445,18 +445,18 @@ describe('resolve', () => {
     const tickets = opened(['match', 3], ['gala', 3]);
     expect(tickets.resolve([{ n: 1, event: 'opera' }], 0)).toMatchObject({
       ok: false,
-      words: { message: 'there is no event "opera"; events: match, gala' },
+      refusal: { message: 'there is no event "opera"; events: match, gala' },
     });
     expect(tickets.resolve([{ n: 1 }, { n: 1, event: 'gala', category: 'vip' }], 0)).toMatchObject({
       ok: false,
-      words: { message: 'event gala has no category "vip"; categories: adult, child' },
+      refusal: { message: 'event gala has no category "vip"; categories: adult, child' },
     });
     expect(new Tickets().resolve([{ n: 1 }], 0)).toMatchObject({
       ok: false,
-      words: { message: 'this site has no events yet; ask a manager to add one' },
+      refusal: { message: 'this site has no events yet; ask a manager to add one' },
     });
     const many = opened(...Array.from({ length: 30 }, (_, index): [string, number] => [`e${index}`, 1]));
-    expect(many.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({ words: { message: expect.stringMatching(/e10, e11 and 18 more$/) } });
+    expect(many.resolve([{ n: 1, event: 'x' }], 0)).toMatchObject({ refusal: { message: expect.stringMatching(/e10, e11 and 18 more$/) } });
   });
 });
 

@@ -35,7 +35,7 @@ interface AskedItem {
   readonly category?: string | undefined;
 }
 
-export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly words: MessageFields };
+export type Resolved = { readonly ok: true; readonly items: readonly BuyItem[] } | { readonly ok: false; readonly refusal: MessageFields };
 
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so it uses
@@ -250,9 +250,9 @@ export class Tickets implements State {
         continue;
       }
       const pool = event === undefined ? this.inventory.defaultPool(now) : this.inventory.get(event);
-      if (pool === undefined) return { ok: false, words: unknownEvent(event ?? '', this.inventory.ids) };
+      if (pool === undefined) return { ok: false, refusal: unknownEvent(event ?? '', this.inventory.ids) };
       const found = category ?? pool.categories[0]?.id;
-      if (found === undefined || pool.indexOf(found) === -1) return { ok: false, words: unknownCategory(pool, found ?? '') };
+      if (found === undefined || pool.indexOf(found) === -1) return { ok: false, refusal: unknownCategory(pool, found ?? '') };
       resolved.push({ event: pool.spec.id, category: found, n });
     }
     return { ok: true, items: resolved };

@@ -21,7 +21,7 @@ export function UnprintedRow({ id, view, away = false, onPrint }: UnprintedRowPr
   const items = sale.items
     .map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }))
     .filter((item) => item.tickets.length > 0);
-  const total = sale.undone.reduce((left, refund) => left - refund.total, sale.total);
+  const total = sale.reversals.reduce((left, refund) => left - refund.total, sale.total);
   const tickets = items.flatMap((item) => item.tickets);
   const claimed = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   return (

@@ -69,7 +69,7 @@ export function FoldRow({ from, to }: { from: number; to: number }) {
   return <span className="log-fold quiet">{messages.log.noOps(to - from + 1, from, to)}</span>;
 }
 
-export function PrintButton({ command: { op, result }, onPrint }: { command: LoggedCommand; onPrint: (sale: string) => void }) {
+function PrintButton({ command: { op, result }, onPrint }: { command: LoggedCommand; onPrint: (sale: string) => void }) {
   if (op !== 'buy' || !result.ok) return null;
   const { sale } = result;
   return (

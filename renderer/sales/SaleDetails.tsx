@@ -21,7 +21,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
   const [correcting, setCorrecting] = useState(false);
   const { currency, timeZone } = view.site;
   const name = (id: string) => findName(view.session.clerks, id);
-  const { payment, undone } = sale;
+  const { payment, reversals } = sale;
   return (
     <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="details-head">
@@ -66,7 +66,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
             {messages.reserve.unreported}
           </Fact>
         )}
-        {undone.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
+        {reversals.map(({ slot, at, clerk, kiosk, approver, reason, total, items }) => (
           <Fact key={slot} label={messages.reports.back} wide>
             {[
               messages.sales.tickets(ticketRanges(items.flatMap(({ tickets }) => tickets)), items.flatMap(({ tickets }) => tickets).length),

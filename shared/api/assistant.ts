@@ -3,7 +3,7 @@ import type { KioskId } from '../ballot';
 import type { PrinterView } from './printing';
 import { settingsSchema } from './settings';
 
-/** Longest provisioning file, in characters: twice the size of the largest site file. */
+/** The longest provisioning file, in characters: twice the size of the largest site file. */
 export const PROVISIONING_MAX_LENGTH = 4 * 1024 * 1024;
 
 /** The options that are chosen when a kiosk is first started. */

@@ -122,7 +122,7 @@ export interface SaleView {
   /** How often the receipt was claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of its tickets, oldest first. */
-  readonly undone: readonly {
+  readonly reversals: readonly {
     readonly at: number;
     readonly slot: Slot;
     readonly kiosk: KioskId;

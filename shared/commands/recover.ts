@@ -34,7 +34,7 @@ export interface RecoverResponse {
   readonly away: readonly KioskId[];
 }
 
-/** Begins a new generation of the site with this kiosk alone. */
+/** Begins a new generation of the site with this kiosk as its only member. */
 export const recover = {
   op: 'recover',
   permission: 'kiosks',

@@ -7,7 +7,7 @@ import type { Definition } from './definition';
 import { name, ParseError, parseInteger, split } from './parsing';
 import { quoted } from './typedText';
 
-/** Most log entries in one answer. */
+/** The maximum number of log entries in one response. */
 export const SHOW_ENTRIES_MAX = 10_000;
 
 const request = z.strictObject({

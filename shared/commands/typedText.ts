@@ -1,4 +1,4 @@
-/** Longest typed text that a message quotes. */
+/** The longest typed text that a message quotes. */
 const QUOTED_MAX = 60;
 /** A word longer than this is not treated as a misspelled command. */
 const SLIP_LETTERS_MAX = 20;

@@ -14,11 +14,11 @@ export interface VerifyResponse {
   readonly sale: string;
   readonly event: string;
   readonly number: number;
-  /** As in the answer to `admit`. */
+  /** As in the response to `admit`. */
   readonly check: string | null;
   /** `signature` means that the sale is not in this kiosk's log yet, so only the signature was checked. */
   readonly checked: 'signature' | 'log';
-  /** As in the answer to `admit`. */
+  /** As in the response to `admit`. */
   readonly unreported?: true;
 }
 

@@ -5,7 +5,7 @@ import { nameIdSchema } from './site';
 /** The clerk name of the command-line client's user, who owns the process, may do everything, and needs neither a PIN nor a shift. */
 export const OPERATOR = 'operator';
 
-/** Most clerks of a site, including former ones. */
+/** The maximum number of clerks of a site, including former ones. */
 export const MAX_CLERKS = 1_000;
 
 export const pinSchema = z.string().regex(/^\d{4,12}$/, 'must be 4 to 12 digits');

@@ -1,4 +1,4 @@
-// No schemas here: a starting page loads this file.
+// This file must not import schemas, because the page loads it at start-up.
 
 const HOUR_MS = 60 * 60 * 1_000;
 const LASTS_MS = 3 * HOUR_MS;

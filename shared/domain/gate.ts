@@ -1,7 +1,7 @@
 import type { Day } from './day';
 import { doorsOpenTime, type EventTimes, isOver, parseTime } from './eventTimes';
 
-// No schemas here: a starting page loads this file.
+// This file must not import schemas, because the page loads it at start-up.
 
 /** What a gate admits: the event with this id, or all events of a day. */
 export type Gate = string | Day;

@@ -6,7 +6,7 @@ import { PAYMENT_KINDS } from './money';
 import { centsSchema } from './payment';
 import { categorySchema, nameIdSchema } from './site';
 
-/** Most sales in one `settle`, so that an entry stays small on a slow network. */
+/** The maximum number of sales in one `settle`, so that an entry stays small on a slow network. */
 export const REPORTED_MAX = 25;
 
 const numberSchema = z.int().min(1).max(MAX_CAPACITY);

@@ -11,7 +11,7 @@ export const categorySchema = z.strictObject({
   name: z.string().min(1).max(80),
   /** In cents of the site's currency; 0 for a free ticket. */
   price: z.int().min(0).max(MAX_PRICE_CENTS),
-  /** Most tickets of this category. By default only the capacity of the event counts. */
+  /** The maximum number of tickets of this category. By default only the capacity of the event counts. */
   quota: z.int().min(1).max(MAX_CAPACITY).optional(),
 });
 export type CategorySpec = z.infer<typeof categorySchema>;

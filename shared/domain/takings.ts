@@ -1,4 +1,4 @@
-// No schemas here: a starting page loads this file.
+// This file must not import schemas, because the page loads it at start-up.
 import { inCoins, type PaymentKind } from './money';
 import type { Paid } from './payment';
 

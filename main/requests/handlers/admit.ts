@@ -82,7 +82,7 @@ function detailed(refusal: Refusal, { sale, event, number }: Omit<TicketCode, 's
     }
     case 'already_void':
     case 'cancelled': {
-      const all = tickets.sale(sale)?.undone ?? [];
+      const all = tickets.sale(sale)?.reversals ?? [];
       const undone = all.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
       // Its event was cancelled.
       if (undone === undefined) return refusal;

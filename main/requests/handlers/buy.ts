@@ -26,7 +26,7 @@ export async function buy(request: BuyRequest, approver: string | undefined, sub
   const soldHere = deps.engine.escrow.ledger.findByRequest(requestId);
   const before = soldHere === undefined ? (earlier?.items ?? deps.engine.tickets.findItems(requestId)) : askedItems(soldHere);
   const resolved = deps.engine.tickets.resolve(ofHold(request, deps), base.at, before);
-  if (!resolved.ok) return refuse('bad_request', resolved.words);
+  if (!resolved.ok) return refuse('bad_request', resolved.refusal);
   // A repeat keeps the first payment unless the client gives another.
   const payment = request.payment ?? earlier?.payment;
   const expects = request.expects ?? earlier?.expects;

@@ -109,7 +109,7 @@ export async function hold(
   if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
   const { n, event = eventBefore(base.requestId, deps), until } = action;
   const resolved = deps.engine.tickets.resolve([{ n, event }], base.at);
-  if (!resolved.ok) return refusing('hold', base.requestId)('bad_request', resolved.words);
+  if (!resolved.ok) return refusing('hold', base.requestId)('bad_request', resolved.refusal);
   const time = until.includes('T') ? until : nextClock(until, base.at, currentLocality(deps).timeZone);
   return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolved.items[0]!.event, until: time } }, timeoutMs);
 }

@@ -113,7 +113,7 @@ export function isUsed({ admissions }: State, { row }: Sale, ticketIndex: number
 }
 
 /** Reverses the sale of some tickets, given by their indexes in the sale. Unused numbers return to the pool; used ones stay taken. */
-export function reverseTickets(
+function reverseTickets(
   state: State,
   slot: Slot,
   sale: Sale,
