@@ -133,6 +133,20 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tidy(page, 'delayed scan');
   await page.screenshot({ path: test.info().outputPath('gate.png') });
   await button(page, 'OK').click();
+  // A guest who scans again after somebody else gets the outcome of the first scan.
+  await stallNextChange(cluster);
+  for (const [code, shown] of [
+    [tickets[2]!.code, 'wait'],
+    ['not a ticket', 'bad'],
+    [tickets[2]!.code, 'wait'],
+  ] as const) {
+    await page.getByLabel('Scan a ticket').fill(code);
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', shown);
+  }
+  resume(cluster);
+  await expect(verdict('Checked in')).toBeVisible();
+  await expect(page.getByTestId('delayed-scans')).toBeHidden();
   await page.locator('.gate-form .segment').nth(1).click();
   await scan(tickets[1]!.code, 'Checked out');
 

@@ -103,6 +103,8 @@ export interface Action {
 export function useAction(onDetach?: () => void): Action {
   const owner = useId();
   const newest = useRef('');
+  /** The ids of this hook's requests in flight, including detached ones, by fingerprint. */
+  const inFlight = useRef(new Map<string, string>()).current;
   const [error, setError] = useState<DisplayError | null>(null);
   const [asking, setAsking] = useState<{
     request: PageRequest & { id: string };
@@ -119,14 +121,18 @@ export function useAction(onDetach?: () => void): Action {
   }, [superseded]);
 
   const run = async (wanted: ChangingRequest) => {
-    const request = { ...wanted, id: wanted.id ?? newRequestId() };
-    const watch = { id: request.id, owner, fingerprint: JSON.stringify(wanted) };
-    if (watches.some((other) => other.owner === owner && other.fingerprint === watch.fingerprint)) return null;
+    const fingerprint = JSON.stringify(wanted);
+    if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
+    // A repeat of a detached request, such as a guest's second scan, keeps its id and so waits for the same outcome.
+    const request = { ...wanted, id: wanted.id ?? inFlight.get(fingerprint) ?? newRequestId() };
+    const watch = { id: request.id, owner, fingerprint };
     newest.current = watch.id;
     updateWatches(({ id }) => id === watch.id, watch);
     setError(null);
     const began = performance.now();
+    inFlight.set(fingerprint, request.id);
     const first = await send(request);
+    inFlight.delete(fingerprint);
     const needs = first.ok ? undefined : first.needs;
     const response = needs === undefined ? first : await new Promise<Response | null>((onEnd) => setAsking({ request, needs, onEnd }));
     setAsking((old) => (old?.request === request ? null : old));
