@@ -4,7 +4,7 @@ import type { Election } from './election';
 import { type MessageOf, page } from './messages';
 import { Pace } from './pace';
 import type { Progress, SnapshotExchange } from './snapshots';
-import { HEARTBEAT_MS, type Millis, PROPOSE_LAG_SLOTS } from './timing';
+import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
 
 /**
@@ -15,7 +15,6 @@ export class CatchUp {
   /** The page request in flight. There is at most one. */
   private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
   private readonly pace: Pace;
-  private checkedAt: Millis = Number.NEGATIVE_INFINITY;
   private commitIndexAtCheck: Slot = 0;
 
   constructor(
@@ -121,12 +120,10 @@ export class CatchUp {
     if (this.request?.kiosk === kiosk) this.request = null;
   }
 
-  /** If the commit index has not moved for a heartbeat interval, requests a page from the peer that is furthest ahead. */
+  /** If the commit index has not moved since the last tick, requests a page from the peer that is furthest ahead. */
   tick(): void {
     const { core } = this;
-    if (core.now - this.checkedAt < HEARTBEAT_MS) return;
     const stalled = core.log.commitIndex === this.commitIndexAtCheck;
-    this.checkedAt = core.now;
     this.commitIndexAtCheck = core.log.commitIndex;
     if (!stalled) return;
     const ahead = this.election

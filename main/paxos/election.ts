@@ -16,11 +16,9 @@ import {
   IDLE_HEARTBEAT_MS,
   IDLE_TICK_MS,
   type Millis,
-  REACH_MS,
   REACH_ROUNDS,
   ROUNDS_IN_FLIGHT,
   STALL_TICKS,
-  SUSPECT_MS,
   SUSPECT_ROUNDS,
   TICK_MS,
   TRIP_MAX_MS,
@@ -190,7 +188,7 @@ export class Election {
   }
 
   private suspectMs(neighbour: Neighbour): Millis {
-    return Math.max(SUSPECT_MS, 2 * neighbour.trip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour));
+    return 2 * neighbour.trip.timeoutMs + SUSPECT_ROUNDS * this.heartbeatIntervalMs(neighbour);
   }
 
   private reachedUntil(neighbour: Neighbour): Millis {
@@ -198,7 +196,7 @@ export class Election {
   }
 
   private reachMs(neighbour: Neighbour): Millis {
-    return Math.max(REACH_MS, 2 * neighbour.trip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour));
+    return 2 * neighbour.trip.timeoutMs + REACH_ROUNDS * this.heartbeatIntervalMs(neighbour);
   }
 
   /** Returns the time within which a peer almost always responds. Without an argument, it returns that of the slowest peer. */

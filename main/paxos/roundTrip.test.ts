@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { RoundTrip } from './roundTrip';
-import { REACH_MS } from './timing';
+
+/** A silence longer than this is a gap. */
+const GAP_MS = 450;
 
 /** Answers to rounds that began at these times, all at `now`. */
 function together(trip: RoundTrip, now: number, ...began: readonly number[]): void {
-  for (const at of began) trip.onResponse(now, at, 0, REACH_MS);
+  for (const at of began) trip.onResponse(now, at, 0, GAP_MS);
 }
 
 /** A round each 75 ms from one time to another, each answered after `ms`. */
 function steady(trip: RoundTrip, from: number, to: number, ms: number): void {
-  for (let at = from; at < to; at += 75) trip.onResponse(at + ms, at, 0, Math.max(REACH_MS, 2 * trip.timeoutMs));
+  for (let at = from; at < to; at += 75) trip.onResponse(at + ms, at, 0, Math.max(GAP_MS, 2 * trip.timeoutMs));
 }
 
 function fast(): RoundTrip {
@@ -44,7 +46,7 @@ describe('the usual time of an answer', () => {
 
   it('follows a network that answers slowly and seldom', () => {
     const trip = fast();
-    for (let at = 3_000; at < 8_000; at += 1_000) trip.onResponse(at + 2_000, at, 0, REACH_MS);
+    for (let at = 3_000; at < 8_000; at += 1_000) trip.onResponse(at + 2_000, at, 0, GAP_MS);
     expect(trip.timeoutMs).toBeGreaterThan(500);
   });
 });

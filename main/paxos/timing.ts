@@ -11,27 +11,27 @@ export const HASH_INTERVAL = 64;
 /** A wall clock that is further than this from the median of the members' clocks counts as wrong. */
 export const CLOCK_OFF_MS: Millis = 60_000;
 /** The interval between ticks, normally and while idle. It is the resolution of every timeout. */
-export const TICK_MS: Millis = 25;
+export const TICK_MS: Millis = 50;
 export const IDLE_TICK_MS: Millis = 250;
-/** The interval between heartbeat rounds, normally and while idle. */
-export const HEARTBEAT_MS: Millis = 75;
+/**
+ * The interval between heartbeat rounds, normally and while idle. A shorter one detects a hung leader sooner, but at one command per
+ * second heartbeats are most of a replica's work. A crashed leader is detected at once, because its links close.
+ */
+export const HEARTBEAT_MS: Millis = 150;
 export const IDLE_HEARTBEAT_MS: Millis = 750;
 /** After this long without activity the cluster is idle, and slows down to save power and traffic. */
 export const IDLE_AFTER_MS: Millis = 60_000;
 /** The most pings that are in flight to one peer. A slow link gets fewer rounds. */
 export const ROUNDS_IN_FLIGHT = 8;
 /**
- * A peer is reachable if it has responded to a round that started within REACH_MS. On a slow link or in an idle cluster, the limit
- * grows to twice its response time plus REACH_ROUNDS rounds, which allows for retransmitted packets.
+ * A peer is reachable if it has responded to a round that started within this many heartbeat intervals plus twice its response time.
+ * That allows for retransmitted packets.
  */
-export const REACH_MS: Millis = 450;
-export const REACH_ROUNDS = 5;
+export const REACH_ROUNDS = 3.5;
 /**
- * The election timeout: a leader is suspected after SUSPECT_MS without a response. That is about eight times the worst stall measured
- * on a loaded machine (28 ms). A lower value shortens a failover but risks needless elections. On a slow link or in an idle cluster,
- * the limit grows to twice the response time plus SUSPECT_ROUNDS rounds.
+ * The election timeout: a leader is suspected after this many heartbeat intervals plus twice its response time without a response.
+ * A lower value shortens a failover but risks needless elections.
  */
-export const SUSPECT_MS: Millis = 240;
 export const SUSPECT_ROUNDS = 2.5;
 /** A response to a round that is older than this is ignored. */
 export const TRIP_MAX_MS: Millis = 5_000;

@@ -5,7 +5,7 @@ import type { KioskView } from '../../shared/api/service';
 /** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
 export const VIEW_MS = 500;
 /** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */
-export const FOLLOW_UP_VIEW_MS = 150;
+export const FOLLOW_UP_VIEW_MS = 200;
 
 /** Publishes the view for the screens. However many sales there are, it is built at most every `VIEW_MS`, unless a change is urgent. */
 export class ViewFeed {

@@ -1,34 +1,44 @@
 import { describe, expect, it } from 'vitest';
+import type { Site } from '../site';
 import { ended, grow, opened, SEEDS, settled } from './harness';
+
+/** Returns the leader and one follower. Only the leader hears a follower's votes. */
+function findRoles(site: Site) {
+  const leader = site.awaitLeader();
+  return { leader, follower: leader === 2 ? 1 : 2 };
+}
 
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
   it('S13: peers notice when a disk has lost synced records, and the kiosk does not vote', () => {
     const site = opened(seed);
-    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(1, 1));
+    const { leader, follower } = findRoles(site);
+    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(leader, 1));
     // Peers save what they heard once a second.
     site.run(2_500);
-    site.crash(2);
-    site.lose(2, 14);
-    site.start(2);
-    expect(site.until(() => site.kiosk(2).stopped !== null, 3_000)).toBe(true);
-    expect(site.kiosk(2).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
-    site.wipe(2, true);
-    site.start(2);
-    ended(site, site.buy(1, 1));
-    expect(ended(site, site.change(1, 'readmit', 2))).toMatchObject({ ok: true });
-    expect(site.until(() => site.view(2).role !== 'learner', 5_000)).toBe(true);
+    site.crash(follower);
+    site.lose(follower, 14);
+    site.start(follower);
+    expect(site.until(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
+    expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
+    site.wipe(follower, true);
+    site.start(follower);
+    ended(site, site.buy(leader, 1));
+    expect(ended(site, site.change(leader, 'readmit', follower))).toMatchObject({ ok: true });
+    expect(site.until(() => site.view(follower).role !== 'learner', 5_000)).toBe(true);
     settled(site);
   });
 
   it('S13: peers still notice it after a restart, from their journals', () => {
     const site = opened(seed, { snapshotEvery: 1_000 });
-    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(1, 1));
+    const { leader, follower } = findRoles(site);
+    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(leader, 1));
     site.run(2_500);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-    site.lose(2, 14);
-    for (const kiosk of [1, 3, 2]) site.start(kiosk);
-    expect(site.until(() => site.kiosk(2).stopped !== null, 3_000)).toBe(true);
-    expect(site.kiosk(2).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
+    site.lose(follower, 14);
+    for (const kiosk of [1, 2, 3]) if (kiosk !== follower) site.start(kiosk);
+    site.start(follower);
+    expect(site.until(() => site.kiosk(follower).stopped !== null, 3_000)).toBe(true);
+    expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
   });
 
   it('S14: a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
