@@ -24,6 +24,8 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.recover(3);
     ended(site, site.buy(3));
     for (const kiosk of [1, 2]) site.start(kiosk);
+    // Until they have heard from kiosk 3, the two can't know of the recovery.
+    site.run(1_000);
     const old = site.buy(1);
     // This is longer than a kiosk remembers one handshake.
     site.run(20_000);
