@@ -215,7 +215,7 @@ test('the actions of a manager', async ({ cluster }) => {
   cluster.runHeadless(4);
   await expect(page.getByTestId('kiosk-4')).toHaveAttribute('data-standing', 'lost');
   await stalled(cluster, button(page, 'Readmit kiosk 4'), text('Kiosk 4 can vote again'), working);
-  // A hand-over is tried once. It fails if it reaches kiosk 4 before the stalled kiosks do, and the screen must then say so.
+  // Only the leader that proposed a hand-over carries it out. If the stall makes that leader step down, the screen reports the failure.
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
   await stalled(cluster, button(page, 'Make kiosk 4 the leader'), handOver, working);
   await button(page, 'Remove kiosk 4').click();
