@@ -11,6 +11,9 @@ import { ErrorLine } from '../ui/errors';
 import { Segmented, toOptions } from '../ui/fields';
 import { PrintJobRow, printerName } from './PrintJobRow';
 
+/** The most jobs that a list draws. Hundreds may wait while a printer is off, and each sale redraws the list. */
+const ROWS_MAX = 50;
+
 interface PrintingScreenProps {
   readonly view: KioskView;
   readonly queue: PrintQueueView;
@@ -26,7 +29,14 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   const left = unprinted.filter(({ sale }) => !asks.some((job) => job.sale === sale));
   const underWay = queue.jobs.filter(isInProgress);
   const done = queue.jobs.filter(({ state }) => state === 'done').reverse();
-  const rows = (jobs: typeof queue.jobs) => jobs.map((job) => <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />);
+  const rows = (jobs: typeof queue.jobs) => (
+    <>
+      {jobs.slice(0, ROWS_MAX).map((job) => (
+        <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />
+      ))}
+      {jobs.length > ROWS_MAX && <li className="quiet">{messages.log.more(jobs.length - ROWS_MAX)}</li>}
+    </>
+  );
   return (
     <div className="printing-screen">
       <h2>{messages.nav.printing}</h2>
