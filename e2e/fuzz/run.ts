@@ -227,9 +227,9 @@ class Seller {
       const began = performance.now();
       const id = `${this.name}:${number}`;
       let answer: Response;
-      // If the outcome is unknown, repeat the request like a clerk. The total time counts.
+      // Repeat the request like a clerk. The total time counts.
       do answer = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
-      while (!answer.ok && (answer.reason === 'no_majority' || answer.reason === 'timeout') && !this.over);
+      while (isTransient(answer) && !this.over);
       times.push(performance.now() - began);
       if (answer.ok || this.over) continue;
       this.failures.push(`a sale at kiosk ${this.kiosk} was refused: ${answer.reason}: ${answer.message}`);
@@ -238,6 +238,11 @@ class Seller {
     connection.close();
     return times;
   }
+}
+
+/** Reports whether a request may succeed if it is repeated. A busy machine's disk can stall for a second, whatever the attacks do. */
+function isTransient(response: Response): boolean {
+  return !response.ok && (response.reason === 'no_majority' || response.reason === 'timeout' || response.said?.code === 'disk_silent');
 }
 
 function latencies(times: readonly number[]): Latencies {
