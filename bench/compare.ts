@@ -16,6 +16,8 @@ const KIOSKS = 3;
 /** The pause before a leader is killed or paused. */
 const REST_MS = 500;
 const BETWEEN_TAPS_MS = 200;
+/** Sales per kiosk before the evening is measured. An evening lasts for hours, so V8's compiling in its first minute is left out. */
+const WARM_UP_SALES = 20;
 const LAST_PRINT_MS = 2_000;
 
 /** Starts three kiosks and three nodes of etcd. */
@@ -110,7 +112,6 @@ export async function evening(folder: string, options: Options): Promise<Row[]> 
 
 async function measureEvening(folder: string, { passes, seconds, baseline }: Options, printsAtOnce: boolean): Promise<Row[]> {
   const serve = (page: Page) => (printsAtOnce ? page.sell(BETWEEN_TAPS_MS) : page.sellAndPrint(BETWEEN_TAPS_MS));
-  const warmUpSales = 2;
   const sites: { site: Site; pages: Page[] }[] = [];
   for (const checkout of baseline === undefined ? [ROOT] : [ROOT, baseline]) {
     const site = await Site.create(path.join(folder, `${sites.length}`), KIOSKS, checkout);
@@ -120,9 +121,9 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
       writeFileSync(path.join(site.files.data(kiosk), 'window.json'), JSON.stringify({ ...DEFAULT_SETTINGS, printsAtOnce }));
     }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
-    await sellInTurns(pages, warmUpSales, serve);
     sites.push({ site, pages });
   }
+  await Promise.all(sites.map(({ pages }) => sellInTurns(pages, WARM_UP_SALES, serve)));
   const sales = KIOSKS * seconds;
   const results = await takeTurns(sites, passes, async ({ site, pages }) => {
     const [used, start] = [measureNodes(site), performance.now()];
@@ -131,7 +132,7 @@ async function measureEvening(folder: string, { passes, seconds, baseline }: Opt
   });
   await sleep(LAST_PRINT_MS);
   for (const { site } of sites) {
-    for (const kiosk of site.nodes) site.assertPrinted(kiosk, warmUpSales + passes * seconds);
+    for (const kiosk of site.nodes) site.assertPrinted(kiosk, WARM_UP_SALES + passes * seconds);
     await site.kill();
   }
   const samples = compareSamples('baseline', results);

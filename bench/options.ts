@@ -42,7 +42,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .option('--passes <n>', 'how often latency, evening and growth repeat a measurement', wholeNumber('--passes', 1, 100), 5)
     .option(
       '--seconds <n>',
-      'the length of a pass; a warm-up and a pass of the evening take three times as long',
+      'the length of a pass; the warm-up of latency and a pass of the evening take three times as long',
       wholeNumber('--seconds', 1, 30),
       3,
     )
