@@ -1,5 +1,6 @@
-/** How often new warnings are logged, and missing history is requested. */
-export const HOUSEKEEPING_MS = 1_000;
+/** How often the warnings, the history and the ages on the screen are updated, on a busy site and on a quiet one. */
+export const HOUSEKEEPING_MS = 100;
+export const QUIET_HOUSEKEEPING_MS = 1_000;
 /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 16_384;
