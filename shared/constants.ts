@@ -44,7 +44,7 @@ export const MAX_TICKETS_PER_BUY = 100;
 export const MAX_ITEMS_PER_BUY = 20;
 
 export const MAX_REASON_LETTERS = 200;
-/** The longest name of somebody for whom tickets are held. */
+/** The maximum length of the customer's name on a hold. */
 export const HOLDER_LETTERS_MAX = 80;
 
 /** The longest text that can be a ticket code. */

@@ -24,7 +24,7 @@ export const messageSchema = z.discriminatedUnion('t', [
 ]);
 export type Message = z.infer<typeof messageSchema>;
 
-/** Most incarnations of a kiosk in a handshake. */
+/** The maximum number of a kiosk's incarnations that a handshake lists. */
 const REMEMBERED_MAX = 1_000;
 
 /** Which log a kiosk has, and when it was in use. Each recovery begins another log. */

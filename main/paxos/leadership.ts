@@ -205,7 +205,7 @@ export class Leadership {
     }
   }
 
-  /** Sends a peer that has reconnected everything that it may have missed. */
+  /** Resends everything that a reconnected peer may have missed. */
   onConnected(kiosk: KioskId): void {
     const entries = [...this.inFlight].map(([slot, { value }]) => ({ slot, value }));
     this.sendAccepts([kiosk], entries);

@@ -2,7 +2,7 @@ import { beforeEach, type TestContext } from 'vitest';
 
 declare module 'vitest' {
   interface TaskMeta {
-    /** Told by `npm test` beside the skipped test's name. */
+    /** `npm test` prints this next to the skipped test's name. */
     skipReason?: string;
   }
 }
