@@ -16,7 +16,6 @@ import {
   HIGHER_WAITS_MS,
   LINK_REFUSED_EVENT,
   MESSAGE_BYTES_MAX,
-  MESSAGE_EVENT,
   RECONNECT_JITTER,
   RECONNECT_MAX_MS,
   RECONNECT_MIN_MS,
@@ -169,7 +168,6 @@ export class Dialer {
     });
     // The certificate was set during the TLS handshake.
     socket.on(HELLO_EVENT, (value: unknown) => this.greet(socket, value, certificate ?? ({} as PeerCertificate)));
-    socket.on(MESSAGE_EVENT, (value: unknown) => this.ports.onMessage(kiosk, socket, value));
     socket.connect();
   }
 

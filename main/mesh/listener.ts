@@ -16,7 +16,6 @@ import {
   LINK_REFUSED_EVENT,
   LISTEN_RETRY_MS,
   MESSAGE_BYTES_MAX,
-  MESSAGE_EVENT,
   PING_INTERVAL_MS,
   PING_TIMEOUT_MS,
   REQUEST_CHECK_MS,
@@ -200,7 +199,6 @@ export class Listener {
       if (isTooLarge(details)) this.ports.onRefused(tooLarge(hello.kiosk));
       this.ports.onUnlink(hello.kiosk, socket);
     });
-    socket.on(MESSAGE_EVENT, (value: unknown) => this.ports.onMessage(hello.kiosk, socket, value));
     socket.on(LINK_REFUSED_EVENT, (value: unknown) => this.ports.onRefusedBy(hello.kiosk, value));
     socket.emit(HELLO_EVENT, { ...own, ...news(hello.kiosk) });
     const link = () => {

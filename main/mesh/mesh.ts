@@ -28,7 +28,6 @@ export class Mesh {
     onFound: (address) => this.listener.reserve(address),
     onLink: (wire, hello) => this.link(wire, hello),
     onUnlink: (kiosk, wire) => this.unlink(kiosk, wire),
-    onMessage: (kiosk, wire, value) => this.receive(kiosk, wire, value),
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
   };
@@ -187,6 +186,7 @@ export class Mesh {
       old.wire.disconnect(true);
     }
     this.links.set(hello.kiosk, { wire, hello });
+    wire.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, wire, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(wire);
     this.options.onConnected(hello);
   }

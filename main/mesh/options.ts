@@ -66,6 +66,7 @@ export interface MeshOptions {
 export interface Wire {
   readonly connected: boolean;
   emit(event: string, value: unknown): unknown;
+  on(event: string, listener: (value: unknown) => void): unknown;
   disconnect(close?: boolean): unknown;
 }
 
@@ -77,7 +78,6 @@ export interface LinkPorts {
   onFound(address: string): void;
   onLink(wire: Wire, hello: Hello): void;
   onUnlink(kiosk: KioskId, wire: Wire): void;
-  onMessage(kiosk: KioskId, wire: Wire, value: unknown): void;
   onRefused(message: string): void;
   /** The other side refused the link; `value` is its reason. */
   onRefusedBy(kiosk: KioskId, value: unknown): void;
