@@ -16,7 +16,8 @@ const FNV_PRIME = 0x01000193;
  * million ids took longer than an election.
  */
 export class RequestIndex {
-  private readonly tables = Array.from({ length: TABLES }, () => new Table());
+  /** A table is created when it is first used. */
+  private readonly tables = new Array<Table | undefined>(TABLES);
 
   /** The row with this id that `matches` accepts, or null. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
@@ -38,7 +39,9 @@ export class RequestIndex {
   }
 
   private findTable(hash: number): Table {
-    return this.tables[hash >>> (32 - TABLES_BITS)]!;
+    const index = hash >>> (32 - TABLES_BITS);
+    this.tables[index] ??= new Table();
+    return this.tables[index];
   }
 }
 

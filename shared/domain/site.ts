@@ -60,9 +60,14 @@ function unique<T>(items: readonly T[], key: (item: T) => string | number, what:
   });
 }
 
+/** The last name that `isTimeZone` accepted. A site has one time zone, and asking the system about it is slow. */
+let knownTimeZone = 'UTC';
+
 function isTimeZone(name: string): boolean {
+  if (name === knownTimeZone) return true;
   try {
     new Intl.DateTimeFormat('en', { timeZone: name });
+    knownTimeZone = name;
     return true;
   } catch {
     return false;
