@@ -4,17 +4,24 @@ import './scripts/test/state.mjs';
 
 /** Tests that start real kiosks. They take minutes. */
 const LIVE = '**/*.live.test.ts';
-/** Checks that the simulator finds faults that are put in on purpose. It takes minutes too, and computes while the live tests wait. */
+/** Checks that the simulator finds faults that are put in on purpose. It computes while the live tests wait. */
 const RED = 'main/simulator/red.test.ts';
 /** Tests that need Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
 
-/** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
-const SLOWEST = /simulator\/(random|red)\.test|(kills|disks|slowLinks|upgrade)\.live/;
+/**
+ * Unit tests that need a process of their own, because they replace modules with `vi.mock`, change the state of the process, or measure
+ * coverage from the first import on. All other unit tests share their workers, so that each module is loaded and compiled only once.
+ */
+const ISOLATED = ['main/*.test.ts', '{main/{kiosk,storage,window},preload,scripts}/**/*.test.ts', 'main/simulator/random.test.ts'];
 
+/** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
+const SLOWEST = /\/(random|red|store|runtime)\.test|(kills|disks|slowLinks|engine|processes)\.live/;
+
+/** Runs the slowest files first. The files that share workers follow without a gap, because any other file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (SLOWEST.test(moduleId) ? 0 : 1);
+    const rank = ({ moduleId, project }: TestSpecification) => (SLOWEST.test(moduleId) ? 0 : project.config.isolate ? 2 : 1);
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
@@ -24,8 +31,9 @@ export default defineConfig({
     // On a busy machine, starting a process takes long. Only a test that hangs should time out.
     testTimeout: 120_000,
     hookTimeout: 60_000,
-    expect: { poll: { timeout: 30_000 } },
-    maxWorkers: 2,
+    expect: { poll: { timeout: 60_000 } },
+    // Many tests wait for a disk or a timer, so three workers keep two cores busy.
+    maxWorkers: 3,
     sequence: { sequencer: SlowestFirst },
     projects: [
       {
@@ -33,10 +41,12 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['{main,preload,shared,renderer,scripts,bench,e2e}/**/*.test.{ts,tsx}'],
-          exclude: [LIVE, RED, PLATFORMS],
+          exclude: [LIVE, RED, PLATFORMS, ...ISOLATED],
+          isolate: false,
         },
       },
-      { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED] } },
+      { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE] } },
+      { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: 240_000 } },
       { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],
   },

@@ -86,14 +86,14 @@ const NEMESIS = [
 const QUICK = ['lint', 'types', 'unit', 'selling'];
 const ALL = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
-/** Runs a project of vitest.config.ts. @param {string} project */
+/** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
 async function vitest(project) {
   const file = path.join(RESULTS, `${project}.json`);
   const args = [
     bin('vitest', 'vitest.mjs'),
     'run',
     '--project',
-    project,
+    `${project}*`,
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=${file}`,
