@@ -68,6 +68,7 @@ async function bootstrapped() {
     { snapshot: null, promised: ZERO_BALLOT, records: [] },
   );
   const made = new Driver(engine, STORE, HISTORY, {
+    links: { send: () => {} },
     onEffect: (effect) => {
       if (effect.type === 'applied') applied.push(effect.entry);
       if (effect.type === 'stop') stops.push(effect.why);
@@ -163,6 +164,7 @@ function scripted(effects: readonly Effect[], store: Partial<typeof STORE> = {},
   };
   const faults: string[] = [];
   const made = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
+    links: { send: () => {} },
     onEffect: () => {},
     onPace: () => {},
     onStep: () => {},

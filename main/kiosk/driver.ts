@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
+import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../engine';
 import type { History } from '../history/history';
+import type { Message } from '../log/messages';
 import { type Store, writeFences } from '../storage';
 
 /** The default time limit of a read. Without a leader it ends sooner, after `NO_MAJORITY_MS`. */
@@ -14,9 +16,11 @@ const BATCH_MIN = 2;
 const BATCH_MAX = 256;
 
 /** The effects that the driver leaves to its kiosk. */
-export type KioskEffect = Extract<Effect, { type: 'send' | 'applied' | 'installed' | 'log' | 'stop' }>;
+export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'log' | 'stop' }>;
 
 export interface DriverListener {
+  /** Carries the engine's messages to the other kiosks. */
+  readonly links: { send(to: KioskId, message: Message): void };
   onEffect(effect: KioskEffect): void;
   /** All effects of a step have been executed. */
   onStep(): void;
@@ -28,7 +32,7 @@ export interface DriverListener {
   onFatal(error: Error): void;
 }
 
-/** Runs the engine on a real clock and a real disk, and turns its responses into promises. */
+/** Runs the engine on a real clock, disk and network, and turns its responses into promises. */
 export class Driver {
   /** The clients that wait for a response, by handle, and those that wait for a read, by id. */
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
@@ -179,6 +183,9 @@ export class Driver {
   private execute(effect: Effect): void {
     const { store } = this;
     switch (effect.type) {
+      case 'send':
+        this.listener.links.send(effect.to, effect.message);
+        return;
       case 'response':
         this.requests.get(effect.handle)!(effect.outcome);
         this.requests.delete(effect.handle);

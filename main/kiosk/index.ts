@@ -115,11 +115,11 @@ class Kiosk implements RunningKiosk, DriverListener {
   readonly service: Requests;
   readonly reports: Reports;
   readonly unprinted: UnprintedSales;
+  readonly links: Links;
   private readonly files: SiteFiles;
   private readonly history: History;
   private readonly engine: Engine;
   private readonly driver: Driver;
-  private readonly links: Links;
   private readonly status: Status;
   private readonly feed = new ViewFeed(() => this.status.view());
   private endpoint: Endpoint | null = null;
@@ -235,9 +235,6 @@ class Kiosk implements RunningKiosk, DriverListener {
 
   onEffect(effect: KioskEffect): void {
     switch (effect.type) {
-      case 'send':
-        this.links.send(effect.to, effect.message);
-        return;
       case 'applied':
         this.history.add(effect.entry);
         this.links.onApplied(effect.entry.value);

@@ -14,13 +14,12 @@ import { Leadership } from './leadership';
 import type { LogStart } from './log';
 import type { Message, MessageOf, PeerStatus } from './messages';
 import { forceRecovery, noteUnacknowledged } from './recovery';
-import { Routing } from './routing';
+import { Routing, WorkQueue } from './routing';
 import { RULES, type Rules } from './rules';
 import { SnapshotExchange } from './snapshots';
 import { IDLE_TICK_MS, type Millis, SAVE_VOTES_MS, TICK_MS } from './timing';
 import { type App, commandsIn, type Entry, type Identity, type RequestId, type Snapshot } from './values';
 import { buildView, type ReplicaView } from './view';
-import { WorkQueue } from './workQueue';
 
 /** The most entries that one `take` returns, so that replaying a long log does not block everything else. */
 const COMMITTED_MAX = 1_000;

@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import path from 'node:path';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import { isChanging, type Request } from '../../shared/api/requests';
@@ -5,13 +6,22 @@ import type { ProgressResponse, Response } from '../../shared/api/responses';
 import type { Actor, KioskService, KioskView, LogPageView, SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { BuyCommand, BuyRequest } from '../../shared/commands/buy';
+import type { CancelRequest } from '../../shared/commands/cancel';
+import type { ClerkRequest } from '../../shared/commands/clerk';
+import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import type { HoldRequest } from '../../shared/commands/hold';
+import type { PrintRequest } from '../../shared/commands/print';
+import type { ShiftRequest } from '../../shared/commands/shift';
+import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
+import { nextClock } from '../../shared/domain/day';
+import { askedItems } from '../../shared/domain/reserves';
+import { messageFields } from '../../shared/i18n/messages';
 import { Meter } from '../status/meter';
 import { currentLocality } from '../status/status';
 import { Actions } from './actions';
 import { admit, submitAdmit, verify } from './handlers/admit';
-import { buy, resubmitBuy } from './handlers/buy';
-import { cancel, changeClerk, changeShift, hold, print, voidSale } from './handlers/commands';
 import { Membership } from './handlers/membership';
 import { recover } from './handlers/recover';
 import { refunds } from './handlers/refunds';
@@ -19,15 +29,25 @@ import { Reprinter } from './handlers/reprint';
 import { importLedger, writeOff } from './handlers/reserves';
 import { show } from './handlers/show';
 import { status } from './handlers/status';
-import { type HandlerDeps, Submitter } from './handlers/submitter';
+import { type HandlerDeps, refusing, resultResponse, Submitter } from './handlers/submitter';
+import { hashPin } from './pins';
 import { ClerkSession } from './session';
 
-/** The time that the response to `exit` gets to reach the client. */
+/** How long `exit` waits, so that its response can reach the client. */
 const EXIT_MS = 20;
+
+/** The secret in the codes of a sale's tickets has 32 bits. */
+const SECRETS_END = 2 ** 32;
+
+/** The fields that all commands have. */
+type CommandBase = ReturnType<Submitter['base']>;
 
 type OnProgress = (progress: ProgressResponse) => void;
 
-/** Takes the requests of the page and of the command-line client, checks whether they are allowed, and runs their handlers. */
+/**
+ * Takes the requests of the page and of the command-line client, checks whether they are allowed, and turns them into commands. Reads
+ * and requests that take several steps have their own files in `handlers/`.
+ */
 export class Requests implements KioskService {
   readonly actions: Actions;
   readonly session: ClerkSession;
@@ -104,25 +124,25 @@ export class Requests implements KioskService {
     const { deps, submitter } = this;
     switch (request.op) {
       case 'buy':
-        return buy(request, approver, submitter, deps);
+        return this.buy(request, submitter.base(request, approver));
       case 'cancel':
-        return cancel(request, approver, submitter);
+        return this.cancel(request, submitter.base(request, approver));
       case 'print':
-        return print(request, approver, submitter, deps);
+        return this.print(request, submitter.base(request, approver));
+      case 'void':
+        return this.voidSale(request, submitter.base(request, approver));
+      case 'hold':
+        return this.hold(request, submitter.base(request, approver));
+      case 'clerk':
+        return this.changeClerk(request, submitter.base(request, approver));
+      case 'shift':
+        return this.changeShift(request, submitter.base(request, approver));
       case 'reprint':
         return this.reprinter.reprint(request, request.id ?? submitter.newId());
-      case 'void':
-        return voidSale(request, approver, submitter, deps);
-      case 'hold':
-        return hold(request, approver, submitter, deps);
       case 'admit':
         return admit(request, approver, submitter, deps);
       case 'verify':
         return verify(request, deps);
-      case 'clerk':
-        return changeClerk(request, approver, submitter);
-      case 'shift':
-        return changeShift(request, approver, submitter);
       case 'import':
         return importLedger(request, approver, submitter, deps);
       case 'write-off':
@@ -148,24 +168,160 @@ export class Requests implements KioskService {
         return { ok: true, op: 'exit' };
       default: {
         // All others enter the log as they are.
-        const { id: _, timeoutMs, ...asked } = request;
-        return submitter.submit({ ...asked, ...submitter.base(request, approver) }, timeoutMs);
+        const { id: _, timeoutMs, ...fields } = request;
+        return submitter.submit({ ...fields, ...submitter.base(request, approver) }, timeoutMs);
       }
     }
   }
 
   /** Submits the command of an earlier attempt again, unchanged. */
   private resubmit(command: Command, restored: boolean, onProgress: OnProgress): Promise<Response> {
-    const { deps, submitter } = this;
     switch (command.op) {
       case 'buy':
-        return resubmitBuy(command, restored, submitter, deps);
+        return this.resubmitBuy(command, restored);
       case 'admit':
-        return submitAdmit(command, submitter, deps);
+        return submitAdmit(command, this.submitter, this.deps);
       case 'change':
         return this.membership.resubmit(command, onProgress);
       default:
-        return submitter.submit(command);
+        return this.submitter.submit(command);
     }
+  }
+
+  private async buy(request: BuyRequest, base: CommandBase): Promise<Response> {
+    const { engine } = this.deps;
+    const { requestId } = base;
+    const refusal = await this.submitter.checkReady('buy', requestId);
+    if (refusal !== null) return refusal;
+    // This may be a retry of a request that has no result yet, or that has been sold.
+    const pending = engine.pending(requestId);
+    const earlier = pending?.op === 'buy' ? pending : null;
+    const soldHere = engine.escrow.ledger.findByRequest(requestId);
+    const before = soldHere === undefined ? (earlier?.items ?? engine.tickets.findItems(requestId)) : askedItems(soldHere);
+    // Tickets from a hold are for the hold's event, unless they name another.
+    const event = request.hold === undefined ? undefined : engine.tickets.inventory.hold(request.hold)?.pool.spec.id;
+    const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
+    const resolved = engine.tickets.resolve(items, base.at, before);
+    if (!resolved.ok) return refusing('buy', requestId)('bad_request', resolved.refusal);
+    // A retry keeps the first payment unless the client gives another.
+    const payment = request.payment ?? earlier?.payment;
+    const expects = request.expects ?? earlier?.expects;
+    const hold = request.hold ?? earlier?.hold;
+    const command: BuyCommand = {
+      op: 'buy',
+      ...base,
+      items: [...resolved.items],
+      ...(payment === undefined ? {} : { payment }),
+      ...(expects === undefined ? {} : { expects }),
+      ...(hold === undefined ? {} : { hold }),
+      secret: randomInt(1, SECRETS_END),
+      ...this.submitter.drawer(base.clerk),
+    };
+    return this.submitBuy(command, request.timeoutMs);
+  }
+
+  /** Submits a saved buy again. @param restored whether an earlier process saved it */
+  private async resubmitBuy(command: BuyCommand, restored: boolean): Promise<Response> {
+    const { engine, driver } = this.deps;
+    const { requestId } = command;
+    const refusal = await this.submitter.checkReady('buy', requestId);
+    if (refusal !== null) return refusal;
+    // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
+    if (restored && !engine.wasSoldOffline(requestId) && !(await driver.confirm()))
+      return refusing('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
+    return this.submitBuy(command);
+  }
+
+  private async submitBuy(command: BuyCommand, timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
+    const { engine, driver } = this.deps;
+    const { requestId } = command;
+    const began = performance.now();
+    const outcome = await this.submitter.outcome(command, timeoutMs);
+    if ('ok' in outcome) {
+      // Explain why the reserve did not help, but keep the reason: only a refusal by the log is final.
+      return outcome.reason === 'no_majority' ? { ...outcome, ...engine.escrow.findRefusal(command), reason: outcome.reason } : outcome;
+    }
+    if (outcome.own || !outcome.result.ok) return resultResponse('buy', requestId, outcome.result);
+    // The sale was made by an earlier attempt. It may have been cancelled or voided since, in a part of the log that this kiosk does not
+    // have yet, so ask a majority first.
+    const left = Math.max(0, timeoutMs - (performance.now() - began));
+    if (!(await driver.confirm(left))) return refusing('buy', requestId)('timeout', messageFields('sold_and_unsure', requestId));
+    const result = engine.escrow.ledger.knownResult(command) ?? engine.tickets.knownResult(command) ?? outcome.result;
+    return resultResponse('buy', requestId, result);
+  }
+
+  /** A cancellation is saved at once, and takes effect when it reaches the log. */
+  private async cancel({ target, timeoutMs }: CancelRequest, base: CommandBase): Promise<Response> {
+    const refuse = refusing('cancel', base.requestId);
+    if (target === base.requestId) return refuse('bad_request', messageFields('cancels_itself'));
+    const refusal = await this.submitter.checkReady('cancel', base.requestId, 'known_cancelled');
+    const response = refusal ?? (await this.submitter.submit({ op: 'cancel', ...base, target }, timeoutMs));
+    return !response.ok && response.reason === 'timeout' ? refuse('timeout', messageFields('cancelling', target)) : response;
+  }
+
+  /** Claims tickets for printing. Nothing is printed without a claim, so no ticket is printed twice by accident. */
+  private async print({ id: _, timeoutMs, ...fields }: PrintRequest, base: CommandBase): Promise<Response> {
+    const { tickets, requests, escrow } = this.deps.engine;
+    const command = { ...fields, ...base };
+    const sale = tickets.sale(command.sale);
+    // If the request was also sold from the reserve, reporting that sale will cancel this one.
+    const isReplaced = escrow.ledger.unreported().some(({ requestId }) => requestId === sale?.requestId);
+    const cancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
+    // A claim that is already in the log keeps its result.
+    if (cancelled && tickets.knownResult(command) === null)
+      return refusing('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
+    return this.submitter.submit(command, timeoutMs);
+  }
+
+  /** Finds the events of tickets that are given by number only. The refund is paid from the clerk's drawer. */
+  private async voidSale({ id: _, timeoutMs, tickets, ...fields }: VoidRequest, base: CommandBase): Promise<Response> {
+    const refuse = refusing('void', base.requestId);
+    const items = this.deps.engine.sale(fields.sale)?.items ?? [];
+    const named: { event: string; number: number }[] = [];
+    for (const { event, number } of tickets ?? []) {
+      const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];
+      if (events.length === 0) return refuse('unknown_sale', messageFields('not_all_of_sale', fields.sale));
+      if (events.length > 1) return refuse('bad_request', messageFields('which_ticket', number, fields.sale));
+      named.push({ event: events[0]!, number });
+    }
+    const command = { ...fields, ...base, ...this.submitter.drawer(base.clerk), ...(tickets === undefined ? {} : { tickets: named }) };
+    return this.submitter.submit(command, timeoutMs);
+  }
+
+  /** Fills in the default event, and the date for a time of day such as 18:30. */
+  private async hold({ action, timeoutMs }: HoldRequest, base: CommandBase): Promise<Response> {
+    const { deps, submitter } = this;
+    if (action.kind === 'release') return submitter.submit({ op: 'hold', ...base, action }, timeoutMs);
+    const { n, event = this.findHoldEvent(base.requestId), until } = action;
+    const resolved = deps.engine.tickets.resolve([{ n, event }], base.at);
+    if (!resolved.ok) return refusing('hold', base.requestId)('bad_request', resolved.refusal);
+    const time = until.includes('T') ? until : nextClock(until, base.at, currentLocality(deps).timeZone);
+    return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolved.items[0]!.event, until: time } }, timeoutMs);
+  }
+
+  /** Returns the event that an earlier attempt of this request chose, if there was one. */
+  private findHoldEvent(id: string): string | undefined {
+    const { engine } = this.deps;
+    const pending = engine.pending(id);
+    if (pending?.op === 'hold' && pending.action.kind === 'make') return pending.action.event;
+    const result = engine.tickets.requests.findResult(id, engine.tickets.applied)?.result;
+    return result?.ok && result.op === 'hold' ? result.event : undefined;
+  }
+
+  /** Hashes the PIN, which must not enter the log. */
+  private async changeClerk({ action, timeoutMs }: ClerkRequest, base: CommandBase): Promise<Response> {
+    if (action.kind === 'add')
+      return this.submitter.submit({ op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } }, timeoutMs);
+    const { pin, ...rest } = action;
+    const hashed = pin === undefined ? {} : { pin: await hashPin(pin) };
+    return this.submitter.submit({ op: 'clerk', ...base, action: { ...rest, ...hashed } }, timeoutMs);
+  }
+
+  /** The default shift is the one that the clerk has open at this kiosk. */
+  private async changeShift({ action, timeoutMs }: ShiftRequest, base: CommandBase): Promise<Response> {
+    if (action.kind === 'open') return this.submitter.submit({ op: 'shift', ...base, action }, timeoutMs);
+    const shift = action.shift ?? this.submitter.drawer(base.clerk).shift;
+    if (shift === undefined) return refusing('shift', base.requestId)('no_shift', messageFields('no_own_shift', base.clerk));
+    return this.submitter.submit({ op: 'shift', ...base, action: { ...action, shift } }, timeoutMs);
   }
 }

@@ -6,8 +6,7 @@ import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS, type Permission } from '../../shared/constants';
 import { localized } from '../../shared/i18n/messages';
 import { electron, reset, world } from '../window/testing/electron';
-import { createRouter } from './router';
-import { type KioskRoutes, type RouteDeps, runningRoutes, startRoutes } from './routes';
+import { createRouter, type KioskRoutes, type RouteDeps, runningRoutes, startRoutes } from './routes';
 import type { SettingsFile } from './settings';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type Access, allows, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
 import { EMPTY_TILL } from '../../shared/api/defaults';
-import type { RouteTable, WindowMode } from '../../shared/api/ipc';
+import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PAPERS, PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isChanging, type PageRequest, requestSchema } from '../../shared/api/requests';
@@ -12,15 +12,14 @@ import { type Till, tillSchema } from '../../shared/api/till';
 import { kioskIdSchema, slotSchema } from '../../shared/ballot';
 import { ticketsSchema } from '../../shared/commands/fields';
 import { requestIdSchema, saleIdSchema } from '../../shared/domain/ids';
-import { nameIdSchema } from '../../shared/domain/site';
-import { appError } from '../../shared/i18n/messages';
+import { describeIssue, nameIdSchema } from '../../shared/domain/site';
+import { appError, describeError, localized } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
 import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { writeExport, writeFresh } from '../reports/exportFiles';
 import { runLine } from './consoleLine';
 import type { OpenSales } from './openSales';
-import { route } from './router';
 import type { SettingsFile } from './settings';
 
 /** What the routes need from Electron. */
@@ -249,4 +248,41 @@ function redact(view: KioskView): KioskView {
     session: allows(session, 'clerk') ? session : { ...session, shift: null },
     pending: allows(session, ['kiosks']) ? pending : [],
   };
+}
+
+/** Responds to one call of a page. Never throws. */
+export type Router = (name: unknown, argument: unknown) => Promise<IpcReply>;
+
+/** Makes a row of a route table. The schema gives the argument its type. */
+export function route<Argument, Result>(
+  access: Route<NoInfer<Argument>>['access'],
+  schema: z.ZodType<Argument>,
+  handle: (argument: NoInfer<Argument>) => Result,
+): Route<Argument, Result> {
+  return { access, schema, handle };
+}
+
+/** Returns a router that calls a handler only with a valid argument, and only if the current session has access. */
+export function createRouter(routes: RouteTable, session: () => Parameters<typeof allows>[0], log: (line: string) => void): Router {
+  return async (name, argument) => {
+    if (typeof name !== 'string' || !Object.hasOwn(routes, name)) return { ok: false, error: localized('misunderstood', 'route') };
+    const { access, schema, handle } = routes[name]!;
+    const parsed = schema.safeParse(isPlainData(argument) ? argument : null);
+    if (!parsed.success) return { ok: false, error: localized('misunderstood', parsed.error.issues.map(describeIssue).join('; ')) };
+    const data = parsed.data as never;
+    const who = session();
+    try {
+      if (allows(who, typeof access === 'function' ? access(data) : access)) return { ok: true, value: await handle(data) };
+    } catch (error) {
+      log(`${name} failed: ${(error as Error).message}`);
+      return { ok: false, error: describeError(error) };
+    }
+    return { ok: false, error: who.state === 'locked' || who.state === 'signed_out' ? localized(who.state) : localized('no_permission') };
+  };
+}
+
+/** A page can also send an error, a date or a map. A schema would accept what these inherit, such as an error's `name`. */
+function isPlainData(argument: unknown): boolean {
+  if (typeof argument !== 'object' || argument === null || Array.isArray(argument)) return true;
+  return Object.getPrototypeOf(argument) === Object.prototype;
 }

@@ -1,4 +1,3 @@
-export { commandFingerprint } from './commands';
 export type { Recalling } from './commands/recall';
 export { cancelledBy } from './commands/reversal';
 export { chainHash, FIRST_HASH } from './hashChain';
@@ -8,4 +7,4 @@ export { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS } from './requests';
 export { numbersIn, numbersOfReserve, reserveOfSale } from './reserves';
 export { type SaleFacts, SaleMatcher } from './saleRow';
 export { needsPrinting, saleId } from './sales';
-export { Tickets } from './tickets';
+export { commandFingerprint, Tickets } from './tickets';

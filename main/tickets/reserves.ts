@@ -2,8 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE } from '../../shared/constants';
 import { byDate } from '../../shared/domain/eventTimes';
 import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
-import type { Inventory } from './inventory';
-import type { Pool } from './pool';
+import type { Inventory, Pool } from './pool';
 
 /** A kiosk whose removal has begun gets no reserve for this long. */
 const LEAVING_MS = 60_000;

@@ -8,19 +8,25 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { Locality } from '../../shared/domain/site';
 import type { MessageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
+import { canonicalJson } from '../hash';
 import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, toMembershipEntry } from '../log/snapshot';
 import type { Bootstrap, ConfigurationEntry, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
-import { commandFingerprint, findHandler } from './commands';
-import { checkAtGate, type Scanned } from './commands/admit';
+import { admit, checkAtGate, type Scanned } from './commands/admit';
+import { buy } from './commands/buy';
 import { change } from './commands/change';
-import type { State } from './commands/handler';
-import { isUsed, removeFromShift } from './commands/reversal';
+import { clerk } from './commands/clerk';
+import { event } from './commands/event';
+import type { CommandHandler, State } from './commands/handler';
+import { hold } from './commands/hold';
+import { payment } from './commands/payment';
+import { confirm, print } from './commands/print';
+import { importSale, lend, settle, writeOff } from './commands/reserve';
+import { cancel, isUsed, removeFromShift, voidSale } from './commands/reversal';
 import { FIRST_HASH, HashChain } from './hashChain';
 import { FIRST_VERSION, packHead, type SnapshotHead, type TableKind, unpackHead } from './head';
-import { Inventory } from './inventory';
-import { Pool, type PoolSpec } from './pool';
+import { Inventory, Pool, type PoolSpec } from './pool';
 import { expired, unknownCategory, unknownEvent } from './refusals';
 import { EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, RequestTable, ResultTable } from './requests';
 import { Reserves } from './reserves';
@@ -28,6 +34,35 @@ import { Reversals } from './reversals';
 import { Rows } from './rows';
 import { type Sale, Sales, saleView } from './sales';
 import { Shifts } from './shifts';
+
+/** The handler of each command. The compiler checks that none is missing. */
+const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command, { op: Op }>> } = {
+  admit,
+  buy,
+  cancel,
+  change,
+  clerk,
+  confirm,
+  event,
+  hold,
+  import: importSale,
+  lend,
+  payment,
+  print,
+  settle,
+  shift: { fingerprint: ({ action }) => [action], apply: ({ shifts }, command, slot) => shifts.apply(slot, command) },
+  void: voidSale,
+  'write-off': writeOff,
+};
+
+function findHandler({ op }: Command): CommandHandler<Command> {
+  return HANDLERS[op];
+}
+
+/** Returns a text that is equal for two commands if they ask for the same thing, whoever issued them, where and when. */
+export function commandFingerprint(command: Command): string {
+  return canonicalJson([command.op, ...findHandler(command).fingerprint(command)]);
+}
 
 interface AskedItem {
   readonly n: number;

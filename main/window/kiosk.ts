@@ -1,4 +1,5 @@
 import type { Worker } from 'node:worker_threads';
+import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { type KioskArguments, readKioskArguments } from '../cli/kioskArguments';
@@ -9,7 +10,6 @@ import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { switchValue } from './commandLine';
 import { app, openPath, powerMonitor } from './electron';
-import { connectThreads, type KioskThread, type MainThread } from './ipc/threads';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
 import { setupPicture } from './picture';
@@ -19,8 +19,13 @@ import { SystemSpooler } from './print/systemSpooler';
 import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { exitWithError, type KioskWindow, openWindow } from './window';
+import type { KioskThread, MainThread } from './worker';
 
-/** The main thread's side of a kiosk. `worker.ts` is the other side. */
+/**
+ * The main thread's side of a kiosk. The kiosk itself runs in a worker thread (`worker.ts`), where no window or dialog can delay its
+ * heartbeats and votes, but which can't use Electron. The threads call each other through birpc. Calls arrive in order and have no time
+ * limit. Arguments and results are copied; an error keeps its message but not its class.
+ */
 
 /** Which kiosk to run. */
 export interface KioskSetup {
@@ -69,7 +74,7 @@ export async function startKioskInWorker(
     limitShutdown();
     void kiosk.stop();
   };
-  const kiosk = connectThreads<KioskThread, MainThread>(worker, {
+  const functions: MainThread = {
     ...createDesktop(opened),
     log,
     onFolder(folder) {
@@ -97,6 +102,11 @@ export async function startKioskInWorker(
       if (status === FATAL_STATUS) process.exit(status);
       app.exit(status);
     },
+  };
+  const kiosk = createBirpc<KioskThread, MainThread>(functions, {
+    post: (message) => worker.postMessage(message),
+    on: (listener) => worker.on('message', listener),
+    timeout: -1,
   });
   const picture = switchValue('picture');
   const updatePicture = picture === '' ? null : setupPicture(window, kiosk.isSelling, picture, log);

@@ -1,27 +1,66 @@
 import path from 'node:path';
 import { parentPort } from 'node:worker_threads';
+import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
 import { chosenPrinter, isInProgress } from '../../shared/api/printing';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
+import type { Catalogue } from '../../shared/i18n/catalogue';
+import type { Language } from '../../shared/i18n/languages';
 import { appError } from '../../shared/i18n/messages';
+import type { KioskArguments } from '../cli/kioskArguments';
 import { type RunningKiosk, startKiosk } from '../kiosk';
 import { limitShutdown } from '../kiosk/failStop';
-import type { DocumentPrinter, PrintQueue } from '../printing';
+import type { DocumentPrinter, PrintQueue, Spooler } from '../printing';
 import { printFolder, Records, type SavedQueue } from '../printing/records';
 import { OpenSales } from '../requests/openSales';
-import { createRouter, type Router } from '../requests/router';
-import { runningRoutes, startRoutes } from '../requests/routes';
+import type { Desktop } from '../requests/routes';
+import { createRouter, type Router, runningRoutes, startRoutes } from '../requests/routes';
 import { SettingsFile } from '../requests/settings';
 import type { Installation } from '../site/installation';
+import type { Result } from '../site/load';
 import { VIEW_MS } from '../status/viewFeed';
 import { Publisher } from './ipc/publisher';
-import { connectThreads, type KioskThread, type MainThread, type StartOptions } from './ipc/threads';
 import { pageDeps, setupPrinting, systemPrinting } from './print/printing';
 import { isSupervised } from './setup/supervisor';
 import { watchMainThread } from './threadWatchdog';
 
 /** The kiosk's thread: the replica, its links and its disk, the print queue, and the routes of the page. */
+
+interface StartOptions {
+  readonly args: KioskArguments;
+  readonly installed: Installation | null;
+  readonly mode: WindowMode;
+  readonly systemLanguage: Language;
+}
+
+/** What the main thread can ask of this thread. */
+export interface KioskThread {
+  /** Starts the kiosk. After a failure it may be called again. */
+  start(options: StartOptions): Promise<Result<RunningKiosk['ready']>>;
+  /** Responds to a call of the page. */
+  call(route: unknown, argument: unknown): Promise<IpcReply>;
+  isSelling(): boolean;
+  /** The call shows that the main thread is running, and the response that this one is. */
+  ping(): void;
+  slept(): void;
+  stop(): void;
+}
+
+/** What this thread can ask of the main thread (`kiosk.ts`). The spooler is used on Windows only. */
+export interface MainThread extends Desktop, Omit<Spooler, 'follows'> {
+  log(line: string): void;
+  /** The data folder is locked, so a log file may be opened in it. */
+  onFolder(folder: string): void;
+  /** The kiosk is still starting, but these routes can be called. */
+  onStartRoutes(routes: readonly string[]): void;
+  onUpdate(route: string, update: Update): void;
+  onMenuTexts(texts: Catalogue['menu']): void;
+  onStopping(): void;
+  onStopped(status: number): void;
+  printToPdf: DocumentPrinter;
+}
 
 // An uncaught error ends this thread at once, and the main thread then ends the process.
 process.on('unhandledRejection', (error) => {
@@ -32,7 +71,7 @@ let running: RunningKiosk | undefined;
 /** The main thread holds back all calls until this is set. */
 let router: Router;
 
-const main = connectThreads<MainThread, KioskThread>(parentPort!, {
+const functions: KioskThread = {
   start,
   call(route, argument) {
     running?.touched();
@@ -47,6 +86,11 @@ const main = connectThreads<MainThread, KioskThread>(parentPort!, {
   ping: isSupervised() ? watchMainThread() : () => undefined,
   slept: () => running?.slept(),
   stop: () => void running?.stop(),
+};
+const main = createBirpc<MainThread, KioskThread>(functions, {
+  post: (message) => parentPort!.postMessage(message),
+  on: (listener) => parentPort!.on('message', listener),
+  timeout: -1,
 });
 const publisher = new Publisher((...call) => router(...call), main.onUpdate.asEvent);
 const log = (line: string) => void main.log(line);

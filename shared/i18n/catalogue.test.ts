@@ -256,8 +256,8 @@ describe('main', () => {
       );
     expect(found.sort()).toEqual([
       'printing/cups.ts: spooler_silent',
-      'requests/router.ts: misunderstood',
-      'requests/router.ts: misunderstood',
+      'requests/routes.ts: misunderstood',
+      'requests/routes.ts: misunderstood',
       'site/provisioning.ts: file_unusable',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'storage/errors.ts: unexpected',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
-import { Inventory } from '../../tickets/inventory';
+import { Inventory } from '../../tickets/pool';
 import { recover } from './recover';
 import { show } from './show';
 import type { HandlerDeps } from './submitter';

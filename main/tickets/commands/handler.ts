@@ -3,7 +3,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import type { Locality } from '../../../shared/domain/site';
 import type { Admissions } from '../admissions';
 import type { Clerks } from '../clerks';
-import type { Inventory } from '../inventory';
+import type { Inventory } from '../pool';
 import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
 import type { Reversals } from '../reversals';

@@ -1,6 +1,6 @@
 import { compare } from 'fast-json-patch';
 import type { Update } from '../../../shared/api/ipc';
-import type { Router } from '../../requests/router';
+import type { Router } from '../../requests/routes';
 
 /** Sends the page what has changed in the results of routes that have no argument. */
 export class Publisher {

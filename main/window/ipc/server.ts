@@ -1,6 +1,6 @@
 import type { BrowserWindow, WebFrameMain } from 'electron';
 import { CALL_CHANNEL, type IpcReply, UPDATE_CHANNEL, type Update } from '../../../shared/api/ipc';
-import type { Router } from '../../requests/router';
+import type { Router } from '../../requests/routes';
 import { ipcMain } from '../electron';
 import { isOwnPage } from '../pages';
 

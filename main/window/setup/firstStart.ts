@@ -6,7 +6,7 @@ import { type AssistantState, installChoicesSchema, type OpenedFile, PROVISIONIN
 import type { KioskId } from '../../../shared/ballot';
 import type { SiteFile } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
-import { createRouter, route } from '../../requests/router';
+import { createRouter, route } from '../../requests/routes';
 import { homeFolder } from '../../site/folders';
 import { type Installation, install, openOwn, packedSite } from '../../site/installation';
 import { PROVISIONING_EXTENSION, type Provisioning } from '../../site/provisioning';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { Outbox } from './core';
 import { ballot } from './fixtures';
-import { Outbox } from './outbox';
 import type { Snapshot } from './values';
 
 const SNAPSHOT: Snapshot = { slot: 1, hash: '', parts: [] };
