@@ -4,11 +4,9 @@ import type { StatusResponse } from '../../shared/commands/status';
 import type { Connections } from '../harness/connections';
 import { ENDLESS } from './clients';
 import type { Kiosks } from './kiosks';
-import type { LogEntryView } from './logJson';
-import type { Dump } from './logs';
+import type { Dump, LogEntryView } from './logs';
 import type { Operator } from './operator';
-import { now } from './recorder';
-import type { Requester } from './requester';
+import { now, type Requester } from './requester';
 
 /** Time limit, after the faults, until the site agrees and sells, including a restart of all kiosks. */
 const AGREED_MS = 90_000;

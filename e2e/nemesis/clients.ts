@@ -1,4 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
+import { listTickets } from '../../main/tickets/testing/model';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import { type Attempt, type CommandCall, isSettled } from './history';
@@ -58,7 +60,7 @@ class Client {
   private async once(): Promise<void> {
     const { random, talk } = this;
     if (random.chance(0.2)) {
-      await this.requester.ask(this.name, this.home, { op: 'show' }, 0, { last: random.int(1, 5) });
+      await this.requester.ask(this.name, this.home, { op: 'show' }, 0, random.int(1, 5));
       return;
     }
     const call = this.choose();
@@ -96,10 +98,7 @@ class Client {
     if (drawn < 0.1 && earlier !== null) return earlier;
     if (drawn < 0.27 && earlier !== null) return { op: 'cancel', requestId, target: earlier.requestId };
     if (drawn < 0.37 && sale !== null) return { op: 'void', requestId, sale: sale.sale };
-    if (drawn < 0.42 && sale !== null) {
-      const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
-      return { op: 'print', requestId, sale: sale.sale, tickets };
-    }
+    if (drawn < 0.42 && sale !== null) return { op: 'print', requestId, sale: sale.sale, tickets: listTickets(sale.items) };
     // By mistake, use the id of another request. It must be refused, unless the other one was never sold.
     const reused = drawn > 0.99 && earlier !== null;
     return { op: 'buy', requestId: reused ? earlier.requestId : requestId, items: this.basket() };
@@ -126,8 +125,4 @@ class Client {
 function remember<T>(list: T[], item: T): void {
   list.push(item);
   if (list.length > REMEMBERED) list.shift();
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,66 +1,61 @@
-/** All kinds of violations. For each there is a bad history in the checker's own test. */
+/** The kinds of violations. The checker's own test has a bad history for each. */
 export type Code =
-  /** The recording or a log is invalid, so it can't be checked. */
+  /** The recording is invalid, for example because a client has two attempts open at once. */
   | 'malformed'
-  /** A client has two attempts open at once: the recording is wrong. */
-  | 'client-overlap'
-  // Logs compared with each other.
+  // The kiosks' logs and states are compared with each other.
   | 'log-gap'
   | 'log-diverged'
   | 'log-shrank'
   | 'log-behind'
-  /** Two kiosks applied the same slots but have different states. */
   | 'state-diverged'
-  // The log compared with the rules of selling.
-  | 'committed-twice'
-  | 'bad-repeat'
-  | 'double-sold'
-  | 'oversold'
-  | 'false-sold-out'
-  | 'ticket-range'
-  | 'ticket-count'
-  | 'ticket-order'
-  | 'wrong-total'
-  | 'wrong-sale'
-  | 'wrong-return'
-  | 'wrong-refusal'
-  | 'wrong-copies'
+  // The log is compared with the reference model, and with what the clients sent.
+  | 'wrong-result'
   | 'wrong-members'
-  /** A command in the log that nobody sent, or with other contents. */
   | 'phantom'
-  // The answers compared with the log.
+  | 'not-sent-but-committed'
+  // The responses are compared with the reference model.
   | 'lost-ack'
-  | 'answer-mismatch'
-  | 'refusal-mismatch'
-  | 'definite-but-committed'
-  | 'show-sum'
-  | 'show-mismatch'
-  // Real time.
+  | 'wrong-response'
+  | 'wrong-counts'
+  // The order of the log is compared with real time.
   | 'realtime-order'
   | 'stale-read'
   | 'future-read'
   | 'read-went-back'
   | 'impossible-read'
-  // Kiosks without a majority.
+  // A kiosk without a majority made progress.
   | 'minority-sold'
   | 'minority-read';
 
 export interface Violation<C extends string = Code> {
   readonly code: C;
   readonly message: string;
-  /** The part of the history or the logs that shows it. */
+  /** The parts of the history or the logs that show the violation. */
   readonly evidence: readonly unknown[];
 }
 
-/** Collects violations. `More`: the codes that another checker adds. */
-export class Findings<More extends string = never> {
-  readonly violations: Violation<Code | More>[] = [];
+const MAX_EXAMPLES = 5;
+const MAX_EVIDENCE_LENGTH = 700;
 
-  add(code: Code | More, message: string, ...evidence: readonly unknown[]): void {
-    this.violations.push({ code, message, evidence: evidence.filter((item) => item !== undefined && item !== null) });
-  }
+/** Collects violations. `Extra` is the type of the codes that another checker adds. */
+export class Findings<Extra extends string = never> {
+  readonly violations: Violation<Code | Extra>[] = [];
 
-  get codes(): readonly (Code | More)[] {
-    return [...new Set(this.violations.map(({ code }) => code))];
+  add(code: Code | Extra, message: string, ...evidence: readonly unknown[]): void {
+    this.violations.push({ code, message, evidence: evidence.filter((item) => item !== undefined) });
   }
+}
+
+/** Returns the lines of a report, with a few examples of each kind of violation. */
+export function formatViolations(violations: readonly Violation<string>[]): string[] {
+  return [...new Set(violations.map(({ code }) => code))].flatMap((code) => {
+    const found = violations.filter((violation) => violation.code === code);
+    const examples = found
+      .slice(0, MAX_EXAMPLES)
+      .flatMap(({ message, evidence }) => [
+        `  ${message}`,
+        ...evidence.map((item) => `      ${JSON.stringify(item).slice(0, MAX_EVIDENCE_LENGTH)}`),
+      ]);
+    return [`VIOLATION ${code} (${found.length})`, ...examples];
+  });
 }

@@ -1,4 +1,4 @@
-import type { LocalReason, Reason, Response, ShowResponse } from '../../shared/api/responses';
+import type { LocalReason, Reason, Response } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import type { CancelResponse } from '../../shared/commands/cancel';
@@ -8,49 +8,26 @@ import type { AppliedReason } from '../../shared/commands/results';
 import type { VoidResponse } from '../../shared/commands/void';
 import type { EventState } from '../../shared/domain/events';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LogEntryView } from './logJson';
+import type { LogEntryView } from './logs';
 
 /**
- * What the clients saw: who sent what to which kiosk, when, and the answer. One process records it with one monotonic clock, so the order
- * of events is certain.
+ * A history records what the clients saw: who sent what to which kiosk, when, and what the response was. One process records it with one
+ * monotonic clock, so the order of its events is certain.
  */
 
-export interface BuyCall {
-  readonly op: 'buy';
-  readonly requestId: RequestId;
-  readonly items: readonly BuyItem[];
-}
-export interface CancelCall {
-  readonly op: 'cancel';
-  readonly requestId: RequestId;
-  readonly target: RequestId;
-}
-export interface VoidCall {
-  readonly op: 'void';
-  readonly requestId: RequestId;
-  readonly sale: string;
-}
-/** A claim of all tickets of a sale for printing. */
-export interface PrintCall {
-  readonly op: 'print';
-  readonly requestId: RequestId;
-  readonly sale: string;
-  readonly tickets: readonly { readonly event: string; readonly number: number }[];
-}
-export interface ChangeCall {
-  readonly op: 'change';
-  readonly requestId: RequestId;
-  /** As in the log, for example `add 4`. */
-  readonly change: string;
-}
-export interface ShowCall {
-  readonly op: 'show';
-}
-/** A request with an id, which the log answers. */
-export type CommandCall = BuyCall | CancelCall | VoidCall | PrintCall | ChangeCall;
+/** A request that the log decides. */
+export type CommandCall = { readonly requestId: RequestId } & (
+  | { readonly op: 'buy'; readonly items: readonly BuyItem[] }
+  | { readonly op: 'cancel'; readonly target: RequestId }
+  | { readonly op: 'void'; readonly sale: string }
+  | { readonly op: 'print'; readonly sale: string; readonly tickets: readonly { readonly event: string; readonly number: number }[] }
+  /** `change` has the same form as in the log, for example `add 4`. */
+  | { readonly op: 'change'; readonly change: string }
+);
+export type Call = CommandCall | { readonly op: 'show' };
 
-/** The part of a `show` answer that can be checked. */
-export interface Shown {
+/** The part of a response to `show` that can be checked. */
+export interface ShownState {
   readonly confirmed: boolean;
   readonly applied: Slot;
   readonly hash: string;
@@ -58,48 +35,46 @@ export interface Shown {
   readonly log: readonly LogEntryView[];
 }
 
-export type NotAnswered =
-  /** A final answer from the log. */
-  | { readonly kind: 'refused'; readonly reason: AppliedReason; readonly remaining?: number }
-  /** Final for this attempt: it never left the kiosk. */
+type Failure =
+  /** The log refused the request. This is final. */
+  | { readonly kind: 'refused'; readonly reason: AppliedReason; readonly remaining?: number | undefined }
+  /** This attempt never left the kiosk. */
   | { readonly kind: 'not-sent'; readonly reason: Exclude<LocalReason, 'timeout'> }
-  /** Unknown: it may have taken effect, or still may. */
+  /** The request may have taken effect, or may still do so. */
   | { readonly kind: 'unknown' };
 
-interface AttemptOf<Call, Ok> {
+interface AttemptOf<Op extends Call['op'], Success> {
   readonly type: 'attempt';
   /** Each client does one thing at a time. */
   readonly client: string;
   readonly kiosk: KioskId;
-  /** Time in ms of the recording process's monotonic clock. */
+  /** When the request was sent, in ms of the recording process's monotonic clock. */
   readonly start: number;
-  /** When the answer came, or when the client stopped waiting. */
+  /** When the response arrived, or when the client stopped waiting. */
   readonly end: number;
-  readonly call: Call;
-  readonly outcome: { readonly kind: 'ok'; readonly answer: Ok } | NotAnswered;
+  readonly call: Extract<Call, { op: Op }>;
+  readonly outcome: { readonly kind: 'ok'; readonly answer: Success } | Failure;
 }
 
-export type BuyAttempt = AttemptOf<BuyCall, BuyResponse>;
-export type CancelAttempt = AttemptOf<CancelCall, CancelResponse>;
-export type VoidAttempt = AttemptOf<VoidCall, VoidResponse>;
-export type PrintAttempt = AttemptOf<PrintCall, PrintResponse>;
-export type ChangeAttempt = AttemptOf<ChangeCall, ChangeResponse>;
-export type ShowAttempt = AttemptOf<ShowCall, Shown>;
-/** One attempt of a request at one kiosk. Repeated attempts have the same request id. */
-export type CommandAttempt = BuyAttempt | CancelAttempt | VoidAttempt | PrintAttempt | ChangeAttempt;
+export type BuyAttempt = AttemptOf<'buy', BuyResponse>;
+export type PrintAttempt = AttemptOf<'print', PrintResponse>;
+export type ShowAttempt = AttemptOf<'show', ShownState>;
+/** One attempt of a request at one kiosk. Retries have the same request id. */
+export type CommandAttempt =
+  BuyAttempt | PrintAttempt | AttemptOf<'cancel', CancelResponse> | AttemptOf<'void', VoidResponse> | AttemptOf<'change', ChangeResponse>;
 export type Attempt = CommandAttempt | ShowAttempt;
 
 /** These kiosks could not reach a majority at any time between start and end. */
 export interface Isolation {
   readonly type: 'isolation';
   readonly kiosks: readonly KioskId[];
-  /** Messages from the others still arrived. */
+  /** Whether they still received messages from the others. */
   readonly hears: boolean;
   readonly start: number;
   readonly end: number;
 }
 
-/** The faults, for people who read the history. */
+/** A fault that was injected. Only people read these lines. */
 export interface FaultNote {
   readonly type: 'fault';
   readonly what: string;
@@ -115,33 +90,31 @@ function isLocal(reason: Reason): reason is LocalReason {
   return LOCAL.has(reason);
 }
 
-function notAnswered(answer: Extract<Response, { ok: false }>): NotAnswered {
-  const { reason, remaining } = answer;
-  if (reason === 'timeout') return { kind: 'unknown' };
-  if (isLocal(reason)) return { kind: 'not-sent', reason };
-  return { kind: 'refused', reason, ...(remaining === undefined ? {} : { remaining }) };
+/**
+ * Combines a call and its response into a line of the history.
+ * @throws Error if the response belongs to another kind of request
+ */
+export function toAttempt(where: Pick<Attempt, 'client' | 'kiosk' | 'start' | 'end'>, call: Call, response: Response): Attempt {
+  if (response.ok && (response.op === 'add_kiosk' ? 'change' : response.op) !== call.op)
+    throw new Error(`kiosk ${where.kiosk} answered ${response.op} to ${call.op}: ${JSON.stringify(response)}`);
+  return { type: 'attempt', ...where, call, outcome: toOutcome(response) } as Attempt;
 }
 
-/** The client, the kiosk, and the times. */
-export type Frame = Pick<Attempt, 'client' | 'kiosk' | 'start' | 'end'>;
-
-/** A call with its answer, for the history. @throws Error if the answer belongs to another kind of request */
-export function attemptOf(frame: Frame, call: CommandCall | ShowCall, answer: Response): Attempt {
-  const base = { type: 'attempt' as const, ...frame };
-  if (!answer.ok) return { ...base, call, outcome: notAnswered(answer) } as Attempt;
-  if (call.op === 'buy' && answer.op === 'buy') return { ...base, call, outcome: { kind: 'ok', answer } };
-  if (call.op === 'cancel' && answer.op === 'cancel') return { ...base, call, outcome: { kind: 'ok', answer } };
-  if (call.op === 'void' && answer.op === 'void') return { ...base, call, outcome: { kind: 'ok', answer } };
-  if (call.op === 'print' && answer.op === 'print') return { ...base, call, outcome: { kind: 'ok', answer } };
-  if (call.op === 'change' && (answer.op === 'change' || answer.op === 'add_kiosk'))
-    return { ...base, call, outcome: { kind: 'ok', answer } };
-  if (call.op === 'show' && answer.op === 'show') return { ...base, call, outcome: { kind: 'ok', answer: shownOf(answer) } };
-  throw new Error(`kiosk ${frame.kiosk} answered ${answer.op} to ${call.op}: ${JSON.stringify(answer)}`);
-}
-
-function shownOf({ confirmed, state, log }: ShowResponse): Shown {
+function toOutcome(response: Response): Failure | { readonly kind: 'ok'; readonly answer: Response | ShownState } {
+  if (!response.ok) {
+    const { reason, remaining } = response;
+    if (reason === 'timeout') return { kind: 'unknown' };
+    return isLocal(reason) ? { kind: 'not-sent', reason } : { kind: 'refused', reason, remaining };
+  }
+  if (response.op !== 'show') return { kind: 'ok', answer: response };
+  const { confirmed, state, log } = response;
   const events = state.events.map(({ id, capacity, sold, remaining, lent = 0 }) => ({ id, capacity, sold, remaining, lent }));
-  return { confirmed, applied: state.applied, hash: state.hash, events, log };
+  return { kind: 'ok', answer: { confirmed, applied: state.applied, hash: state.hash, events, log } };
+}
+
+/** Returns the attempts of one kind of request. */
+export function listAttempts<Op extends Call['op']>(history: readonly HistoryLine[], op: Op) {
+  return history.filter((line): line is Extract<Attempt, { call: { op: Op } }> => isAttempt(line) && line.call.op === op);
 }
 
 export function isAttempt(line: HistoryLine): line is Attempt {
@@ -152,7 +125,7 @@ export function isCommand(attempt: Attempt): attempt is CommandAttempt {
   return attempt.call.op !== 'show';
 }
 
-/** Whether the answer came from the log and is final. */
+/** Reports whether an attempt got a final response from the log. */
 export function isSettled({ outcome }: Attempt): boolean {
   return outcome.kind === 'ok' || outcome.kind === 'refused';
 }

@@ -1,106 +1,74 @@
 import { canonicalJson } from '../../main/hash';
+import { ALPHA } from '../../main/paxos';
+import type * as api from '../../shared/api/log';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Findings } from './findings';
-import type { LogEntryView, LoggedCommand } from './logJson';
+
+type AnyKey<Union> = Union extends unknown ? keyof Union : never;
+type AnyValue<Union, Key> = Union extends unknown ? (Key extends keyof Union ? Union[Key] : never) : never;
+type Merged<Union> = Pick<Union, keyof Union> & { readonly [Key in Exclude<AnyKey<Union>, keyof Union>]?: AnyValue<Union, Key> };
+
+/** A command in the output of `show --json`. The checkers don't trust a kiosk to send the right fields, so any of them may be missing. */
+export type LoggedCommand = Omit<Merged<api.LoggedCommand>, 'result'> & { readonly result: Merged<api.LoggedCommand['result']> };
+export type LogEntryView = Omit<api.LogEntryView, 'commands'> & { readonly commands: readonly LoggedCommand[] };
 
 /** The whole log of one kiosk, read at one time. */
 export interface Dump {
   readonly kiosk: KioskId;
-  /** Number of the dump, from 1, for each kiosk. */
+  /** Counts the dumps of one kiosk, from 1. */
   readonly sequence: number;
-  /** Whether the kiosk has to have the whole log. Otherwise a prefix is enough. */
+  /** Whether the dump must contain the whole log. If not, a prefix of it is correct too. */
   readonly complete: boolean;
   readonly entries: readonly LogEntryView[];
 }
 
-/** A command, or an entry without commands, with its position in the log. */
-export interface Placed {
-  /** The state after position p includes the first p of these. */
-  readonly position: number;
-  readonly slot: Slot;
-  /** Index in the batch, from 1. */
-  readonly index: number;
-  readonly command: LoggedCommand | null;
-}
-
-/** The agreed log, command by command. */
-export interface Timeline {
-  readonly entries: readonly LogEntryView[];
-  readonly placed: readonly Placed[];
-  /** For each slot, the position after its last command; 0 for slot 0. */
-  readonly endOfSlot: readonly number[];
-}
-
-export function nameOf({ kiosk, sequence }: Dump): string {
-  return `kiosk ${kiosk}, reading ${sequence}`;
-}
-
-/** Compares the dumps and returns the longest. */
+/** Checks that the dumps have no gaps, agree with each other, and never shrink. Returns the entries of the longest. */
 export function compareDumps(dumps: readonly Dump[], findings: Pick<Findings, 'add'>): readonly LogEntryView[] {
-  let longest: Dump | null = null;
-  for (const dump of dumps) {
-    checkSlots(dump, findings);
-    if (longest === null || dump.entries.length > longest.entries.length) longest = dump;
+  const longest = [...dumps].sort((a, b) => b.entries.length - a.entries.length)[0]?.entries ?? [];
+  const signatures = longest.map(signature);
+  for (const { kiosk, sequence, complete, entries } of dumps) {
+    const name = `dump ${sequence} of kiosk ${kiosk}`;
+    const gap = entries.findIndex(({ slot }, index) => slot !== index + 1);
+    if (gap >= 0) findings.add('log-gap', `${name} lacks slot ${gap + 1}`, entries[gap]);
+    const other = entries.findIndex((entry, index) => signature(entry) !== signatures[index]);
+    if (other >= 0) findings.add('log-diverged', `${name} has another entry in slot ${other + 1}`, entries[other], longest[other]);
+    if (complete && entries.length < longest.length)
+      findings.add('log-behind', `${name} ends at slot ${entries.length} of ${longest.length}`);
+    if (dumps.some((earlier) => earlier.kiosk === kiosk && earlier.sequence < sequence && earlier.entries.length > entries.length))
+      findings.add('log-shrank', `${name} ends at slot ${entries.length}, but an earlier one was longer`);
   }
-  if (longest === null) return [];
-  const agreed = longest.entries.map(signature);
-  for (const dump of dumps) {
-    if (dump !== longest) checkSame(dump, longest, agreed, findings);
-    if (dump.complete && dump.entries.length < agreed.length)
-      findings.add(
-        'log-behind',
-        `the log of ${nameOf(dump)} ends at slot ${dump.entries.length}, that of ${nameOf(longest)} at ${agreed.length}`,
-        longest.entries[dump.entries.length],
-      );
-  }
-  checkGrowth(dumps, findings);
-  return longest.entries;
+  return longest;
 }
 
-function checkSlots(dump: Dump, findings: Pick<Findings, 'add'>): void {
-  const wrong = dump.entries.findIndex(({ slot }, index) => slot !== index + 1);
-  if (wrong < 0) return;
-  const entry = dump.entries[wrong];
-  findings.add('log-gap', `${nameOf(dump)}: entry ${wrong + 1} of the log has slot ${entry?.slot}`, dump.entries[wrong - 1], entry);
-}
-
-function checkSame(dump: Dump, longest: Dump, agreed: readonly string[], findings: Pick<Findings, 'add'>): void {
-  const wrong = dump.entries.findIndex((entry, index) => signature(entry) !== agreed[index]);
-  if (wrong < 0) return;
-  findings.add(
-    'log-diverged',
-    `slot ${wrong + 1}: ${nameOf(dump)} and ${nameOf(longest)} hold different entries`,
-    dump.entries[wrong],
-    longest.entries[wrong],
-  );
-}
-
-function checkGrowth(dumps: readonly Dump[], findings: Pick<Findings, 'add'>): void {
-  const before = new Map<KioskId, Dump>();
-  for (const dump of [...dumps].sort((a, b) => a.sequence - b.sequence)) {
-    const earlier = before.get(dump.kiosk);
-    if (earlier !== undefined && dump.entries.length < earlier.entries.length)
-      findings.add(
-        'log-shrank',
-        `kiosk ${dump.kiosk} has forgotten committed entries: ${earlier.entries.length} in reading ${earlier.sequence}, ${dump.entries.length} in reading ${dump.sequence}`,
-        earlier.entries[dump.entries.length],
-      );
-    before.set(dump.kiosk, dump);
-  }
-}
-
-/** The part of an entry that must be the same at every kiosk. The ballot may differ. */
+/** Returns the part of an entry that must be the same at every kiosk, as text. The ballot may differ. */
 export function signature({ ballot: _, ...entry }: LogEntryView): string {
   return canonicalJson(entry);
 }
 
-export function timelineOf(entries: readonly LogEntryView[]): Timeline {
-  const placed: Placed[] = [];
-  const endOfSlot = [0];
-  for (const { slot, commands } of entries) {
-    for (const [index, command] of commands.entries()) placed.push({ position: placed.length + 1, slot, index: index + 1, command });
-    if (commands.length === 0) placed.push({ position: placed.length + 1, slot, index: 1, command: null });
-    endOfSlot.push(placed.length);
+/** Checks that each configuration is the previous one plus its change, and is chosen only after the previous one is in force. */
+export function checkMembership(entries: readonly LogEntryView[], findings: Findings): void {
+  let members = entries[0]?.members ?? [];
+  let inForce: Slot = 0;
+  for (const entry of entries.filter(({ kind }) => kind === 'configuration')) {
+    // If two leaders each proposed a change, the second one has no effect.
+    if (entry.slot < inForce && entry.inForce === undefined) continue;
+    const next = entry.members ?? [];
+    const expected = applyChange(members, entry.commands[0]?.change ?? '');
+    if (expected?.sort().join() !== [...next].sort().join())
+      findings.add('wrong-members', `slot ${entry.slot} changes the members from ${members} to ${next}`, entry);
+    if (entry.slot < inForce || entry.inForce !== entry.slot + ALPHA)
+      findings.add('wrong-members', `the change in slot ${entry.slot} is chosen or takes effect at the wrong time`, entry);
+    members = next;
+    inForce = entry.inForce ?? entry.slot;
   }
-  return { entries, placed, endOfSlot };
+}
+
+/** Returns the members after a change such as `add 4`, or null if the change is impossible. */
+function applyChange(members: readonly KioskId[], change: string): KioskId[] | null {
+  const [kind, id] = change.split(' ');
+  const kiosk = Number(id);
+  if (members.includes(kiosk) === (kind === 'add')) return null;
+  if (kind === 'add') return [...members, kiosk];
+  if (kind === 'remove') return members.length > 1 ? members.filter((member) => member !== kiosk) : null;
+  return kind === 'readmit' || kind === 'address' ? [...members] : null;
 }

@@ -5,7 +5,7 @@ import type { SmallDisk } from './disk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
 import { type Direction, type Fault, type FaultKind, faultWords, type PlannedFault, type Target } from './plan';
-import { now, type Recorder } from './recorder';
+import { now, type Requester } from './requester';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
 /** So slow that messages queue up, as on a bad radio link. Packets that wait longer than the latency are lost. */
@@ -20,7 +20,7 @@ type Heal = () => Promise<void>;
 export interface NemesisDeps {
   readonly kiosks: Kiosks;
   readonly operator: Operator;
-  readonly recorder: Recorder;
+  readonly requester: Requester;
   readonly hosts: Hosts | null;
   readonly disk: SmallDisk | null;
 }
@@ -76,7 +76,7 @@ export class Nemesis {
     } catch (error) {
       this.problems.push(`${faultWords(fault)}: ${(error as Error).message}`);
     } finally {
-      this.deps.recorder.add({ type: 'fault', what: faultWords(fault), start, end: now() });
+      this.deps.requester.record({ type: 'fault', what: faultWords(fault), start, end: now() });
     }
   }
 
@@ -161,7 +161,7 @@ export class Nemesis {
     const heal = await this.cut(kiosks, directions, hosts);
     const start = now();
     return async () => {
-      this.deps.recorder.add({ type: 'isolation', kiosks, hears: !directions.includes('in'), start, end: now() });
+      this.deps.requester.record({ type: 'isolation', kiosks, hears: !directions.includes('in'), start, end: now() });
       await heal();
     };
   }

@@ -55,17 +55,17 @@ describe('the order that real time allows', () => {
   it('reports what a read misses, knows too early, or forgets', () => {
     const writes = [write(1, 0, 10), write(2, 20, 90)];
     const seen = read([[2, 2]], 30, 40);
-    expect(misplacedReads([read([[0, 0]], 12, 15)], writes)).toMatchObject([{ kind: 'stale', missed: writes[0] }]);
-    expect(misplacedReads([read([[2, 2]], 12, 15)], writes)).toMatchObject([{ kind: 'future', known: writes[1] }]);
-    expect(misplacedReads([seen, read([[1, 1]], 50, 60)], writes)).toMatchObject([{ kind: 'went-back', seen, position: 2 }]);
-    expect(misplacedReads([read([], 12, 15)], writes)).toMatchObject([{ kind: 'impossible' }]);
+    expect(misplacedReads([read([[0, 0]], 12, 15)], writes)).toMatchObject([{ kind: 'stale-read', other: writes[0] }]);
+    expect(misplacedReads([read([[2, 2]], 12, 15)], writes)).toMatchObject([{ kind: 'future-read', other: writes[1] }]);
+    expect(misplacedReads([seen, read([[1, 1]], 50, 60)], writes)).toMatchObject([{ kind: 'read-went-back', other: seen }]);
+    expect(misplacedReads([read([], 12, 15)], writes)).toMatchObject([{ kind: 'impossible-read' }]);
   });
 
   it('lets an unconfirmed read be old, but not know the future', () => {
     const writes = [write(1, 0, 10), write(2, 20, 30)];
     const old = read([[0, 0]], 50, 60, true);
     expect(misplacedReads([old, read([[2, 2]], 70, 80)], writes)).toEqual([]);
-    expect(misplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future' }]);
+    expect(misplacedReads([read([[2, 2]], 12, 15, true)], writes)).toMatchObject([{ kind: 'future-read' }]);
     // Other reads do not have to agree with it.
     const early = read([[2, 2]], 22, 23, true);
     expect(misplacedReads([early, read([[1, 1]], 24, 25)], writes)).toEqual([]);

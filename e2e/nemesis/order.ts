@@ -1,7 +1,7 @@
 /**
- * Compares real time with the order of the log. The log has the order of all writes. So a history is linearizable exactly if the times of
- * the writes allow that order, and every read has a position between what it must have seen and what it can't have seen. This takes O(N
- * log N) (Wing and Gong's condition for a known order of writes).
+ * Compares real time with the order of the log. Because the log fixes the order of all writes, a history is linearizable if and only if the
+ * times of the writes allow that order, and every read has a position between what it must have seen and what it can't have seen. This is
+ * Wing and Gong's condition for a known order of writes, and takes O(N log N) time.
  */
 
 /** A write with its position in the log. It may have been requested several times. */
@@ -9,35 +9,28 @@ export interface Write<T> {
   readonly position: number;
   /** When it was first requested. */
   readonly start: number;
-  /** When it was first answered; Infinity if never. */
+  /** When it was first answered, or Infinity if it never was. */
   readonly end: number;
   readonly about: T;
 }
 
-/** Positions from the first to the last, inclusive. */
+/** A range of positions, including both ends. */
 export type Span = readonly [first: number, last: number];
 
-/** An answer that is true at certain positions of the log. */
+/** A response that is true at certain positions of the log. */
 export interface Read<T> {
-  /** Ascending, with gaps between them; empty if it was never true. */
+  /** The positions at which it is true, in ascending order. The list is empty if it was never true. */
   readonly spans: readonly Span[];
   readonly start: number;
   readonly end: number;
-  /** An unconfirmed read may be old, but it can't know the future. */
+  /** An unconfirmed read may be out of date, but it still can't know the future. */
   readonly mayBeOld: boolean;
   readonly about: T;
 }
 
-export interface OutOfOrder<T> {
-  /** Earlier in the log. */
-  readonly first: Write<T>;
-  /** Later in the log, but answered before `first` was requested. */
-  readonly second: Write<T>;
-}
-
-/** Writes whose order in the log contradicts real time. */
-export function writesOutOfOrder<T>(writes: readonly Write<T>[]): readonly OutOfOrder<T>[] {
-  const found: OutOfOrder<T>[] = [];
+/** Returns the pairs of writes in which `second` is later in the log, but was answered before `first` was requested. */
+export function writesOutOfOrder<T>(writes: readonly Write<T>[]): { readonly first: Write<T>; readonly second: Write<T> }[] {
+  const found = [];
   let latest: Write<T> | null = null;
   for (const write of [...writes].sort((a, b) => a.position - b.position)) {
     if (latest !== null && latest.start > write.end) found.push({ first: latest, second: write });
@@ -46,98 +39,54 @@ export function writesOutOfOrder<T>(writes: readonly Write<T>[]): readonly OutOf
   return found;
 }
 
-export type Misplaced<T> =
-  | { readonly kind: 'impossible'; readonly read: Read<T> }
-  /** It misses a write that was answered before the read began. */
-  | { readonly kind: 'stale'; readonly read: Read<T>; readonly missed: Write<T> }
-  /** It misses what an earlier read had seen. */
-  | { readonly kind: 'went-back'; readonly read: Read<T>; readonly seen: Read<T>; readonly position: number }
-  /** It has a write that was requested after the read had ended. */
-  | { readonly kind: 'future'; readonly read: Read<T>; readonly known: Write<T> };
+export interface MisplacedRead<T> {
+  /**
+   * A stale read misses a write that was answered before the read began. A read that went back misses something that an earlier read had
+   * seen. A future read includes a write that was requested after the read had ended.
+   */
+  readonly kind: 'impossible-read' | 'stale-read' | 'read-went-back' | 'future-read';
+  readonly read: Read<T>;
+  /** The write or the earlier read that it contradicts. */
+  readonly other?: Write<T> | Read<T>;
+}
 
-/** Reads without a valid position. */
-export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): readonly Misplaced<T>[] {
-  const answered = new AnsweredBefore(writes);
-  const asked = new AskedAfter(writes);
-  const byEnd = reads.filter(({ mayBeOld }) => !mayBeOld).sort((a, b) => a.end - b.end);
-  const places = new Map<Read<T>, number>();
-  const found: Misplaced<T>[] = [];
-  let next = 0;
-  let seen: Read<T> | null = null;
-  for (const read of [...reads].sort((a, b) => a.start - b.start)) {
-    // Everything that ended before this read began also began before it, so its position is known.
-    for (; next < byEnd.length && byEnd[next]!.end < read.start; next += 1) {
-      const place = places.get(byEnd[next]!);
-      if (place !== undefined && (seen === null || place > places.get(seen)!)) seen = byEnd[next]!;
+/** Returns the reads that have no valid position in the log. */
+export function misplacedReads<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): MisplacedRead<T>[] {
+  // For each read, find the first write in the log that was requested after the read had ended.
+  const firstUnseen = new Map<Read<T>, Write<T> | undefined>();
+  const byStart = [...writes].sort((a, b) => a.start - b.start);
+  let unseen: Write<T> | undefined;
+  for (const read of [...reads].sort((a, b) => b.end - a.end)) {
+    while (byStart.length > 0 && byStart.at(-1)!.start > read.end) {
+      const write = byStart.pop()!;
+      if (unseen === undefined || write.position < unseen.position) unseen = write;
     }
-    const missed = read.mayBeOld ? null : answered.highest(read.start);
-    const earlier = read.mayBeOld || seen === null ? 0 : places.get(seen)!;
-    const known = asked.lowest(read.end);
-    const place = lowestIn(read.spans, Math.max(missed?.position ?? 0, earlier));
-    if (read.spans.length === 0) found.push({ kind: 'impossible', read });
-    else if (place === null) {
-      if (missed !== null && lowestIn(read.spans, missed.position) === null) found.push({ kind: 'stale', read, missed });
-      else found.push({ kind: 'went-back', read, seen: seen!, position: earlier });
-    } else if (known !== null && place >= known.position) found.push({ kind: 'future', read, known });
-    else if (!read.mayBeOld) places.set(read, place);
+    firstUnseen.set(read, unseen);
+  }
+
+  // Give each read the lowest possible position. `newest` is the furthest of the writes and reads that ended before it began.
+  const positions = new Map<Write<T> | Read<T> | undefined, number>(writes.map((write) => [write, write.position]));
+  const positionOf = (operation: Write<T> | Read<T> | undefined) => positions.get(operation) ?? 0;
+  const byEnd = [...writes, ...reads].sort((a, b) => (a.end > b.end ? -1 : Number(a.end < b.end)));
+  let newest: Write<T> | Read<T> | undefined;
+  let newestWrite: Write<T> | undefined;
+  const found: MisplacedRead<T>[] = [];
+  for (const read of [...reads].sort((a, b) => a.start - b.start)) {
+    while (byEnd.at(-1)!.end < read.start) {
+      const ended = byEnd.pop()!;
+      if (positionOf(ended) > positionOf(newest)) newest = ended;
+      if ('position' in ended && ended.position > positionOf(newestWrite)) newestWrite = ended;
+    }
+    const floor = read.mayBeOld ? 0 : positionOf(newest);
+    const span = read.spans.find(([, last]) => last >= floor);
+    const position = Math.max(floor, span?.[0] ?? 0);
+    const other = firstUnseen.get(read);
+    if (read.spans.length === 0) found.push({ kind: 'impossible-read', read });
+    else if (span === undefined && read.spans.at(-1)![1] < positionOf(newestWrite))
+      found.push({ kind: 'stale-read', read, other: newestWrite! });
+    else if (span === undefined) found.push({ kind: 'read-went-back', read, other: newest! });
+    else if (other !== undefined && position >= other.position) found.push({ kind: 'future-read', read, other });
+    else if (!read.mayBeOld) positions.set(read, position);
   }
   return found;
-}
-
-function lowestIn(spans: readonly Span[], from: number): number | null {
-  const span = spans.find(([, last]) => last >= from);
-  return span === undefined ? null : Math.max(span[0], from);
-}
-
-/** The last write in the log among those answered before a time. */
-class AnsweredBefore<T> {
-  private readonly writes: readonly Write<T>[];
-  /** For each number of answered writes, the one with the highest position. */
-  private readonly best: readonly Write<T>[];
-
-  constructor(writes: readonly Write<T>[]) {
-    this.writes = writes.filter(({ end }) => end < Number.POSITIVE_INFINITY).sort((a, b) => a.end - b.end);
-    this.best = runningBest(this.writes, (write, best) => write.position > best.position);
-  }
-
-  highest(time: number): Write<T> | null {
-    const count = firstIndex(this.writes.length, (index) => this.writes[index]!.end >= time);
-    return this.best[count - 1] ?? null;
-  }
-}
-
-/** The first write in the log among those requested after a time. */
-class AskedAfter<T> {
-  private readonly writes: readonly Write<T>[];
-  private readonly best: readonly Write<T>[];
-
-  constructor(writes: readonly Write<T>[]) {
-    this.writes = [...writes].sort((a, b) => b.start - a.start);
-    this.best = runningBest(this.writes, (write, best) => write.position < best.position);
-  }
-
-  lowest(time: number): Write<T> | null {
-    const count = firstIndex(this.writes.length, (index) => this.writes[index]!.start <= time);
-    return this.best[count - 1] ?? null;
-  }
-}
-
-function runningBest<T>(writes: readonly Write<T>[], better: (write: Write<T>, best: Write<T>) => boolean): readonly Write<T>[] {
-  let best: Write<T> | null = null;
-  return writes.map((write) => {
-    if (best === null || better(write, best)) best = write;
-    return best;
-  });
-}
-
-/** Binary search: the first index for which the condition holds, or `length`. It must hold for all later ones. */
-function firstIndex(length: number, holds: (index: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

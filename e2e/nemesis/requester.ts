@@ -1,53 +1,54 @@
+import { createWriteStream, type WriteStream } from 'node:fs';
+import { finished } from 'node:stream/promises';
 import type { Request } from '../../shared/api/requests';
 import type { KioskId } from '../../shared/ballot';
 import type { Connections } from '../harness/connections';
-import { type Attempt, attemptOf, type CommandCall, type ShowCall } from './history';
-import { now, type Recorder } from './recorder';
+import { type Attempt, type Call, type HistoryLine, toAttempt } from './history';
 
-/** Sends the clients' requests, and records them with their answers. */
+/** The clock of a history. It is monotonic, and counts ms. */
+export function now(): number {
+  return performance.now();
+}
+
+/** Sends the clients' requests and records the history. Each line is also written to a file, so that it survives a crash of this process. */
 export class Requester {
-  /** Answers that are always wrong. */
+  readonly history: HistoryLine[] = [];
+  /** A message for each request that a kiosk did not understand. */
   readonly problems: string[] = [];
+  private readonly file: WriteStream;
 
   constructor(
     private readonly connections: Connections,
-    private readonly recorder: Recorder,
-  ) {}
+    path: string,
+  ) {
+    this.file = createWriteStream(path);
+  }
 
-  async ask(client: string, kiosk: KioskId, call: CommandCall | ShowCall, timeoutMs: number, page: ShowPage = {}): Promise<Attempt> {
+  /** @param last for `show`, the number of log entries to return */
+  async ask(client: string, kiosk: KioskId, call: Call, timeoutMs: number, last = 1): Promise<Attempt> {
     const start = now();
-    const answer = await this.connections.ask(kiosk, requestOf(call, timeoutMs, page));
-    if (!answer.ok && answer.reason === 'bad_request')
-      this.problems.push(`kiosk ${kiosk} does not understand ${call.op}: ${answer.message}`);
-    const attempt = attemptOf({ client, kiosk, start, end: now() }, call, answer);
-    this.recorder.add(attempt);
+    const response = await this.connections.ask(kiosk, toRequest(call, timeoutMs, last));
+    if (!response.ok && response.reason === 'bad_request')
+      this.problems.push(`kiosk ${kiosk} does not understand ${call.op}: ${response.message}`);
+    const attempt = toAttempt({ client, kiosk, start, end: now() }, call, response);
+    this.record(attempt);
     return attempt;
   }
-}
 
-/** The part of the log for `show`. */
-export interface ShowPage {
-  readonly from?: number;
-  readonly last?: number;
-}
-
-function requestOf(call: CommandCall | ShowCall, timeoutMs: number, page: ShowPage): Request {
-  if (call.op === 'show') return { op: 'show', ...page };
-  const stated = { id: call.requestId, timeoutMs };
-  switch (call.op) {
-    case 'buy':
-      return { op: 'buy', items: [...call.items], ...stated };
-    case 'cancel':
-      return { op: 'cancel', target: call.target, ...stated };
-    case 'void':
-      return { op: 'void', sale: call.sale, reason: 'changed their mind', ...stated };
-    case 'print':
-      return { op: 'print', sale: call.sale, tickets: [...call.tickets], ...stated };
-    case 'change': {
-      const [change = '', kiosk] = call.change.split(' ');
-      return change === 'add'
-        ? { op: 'add_kiosk', kiosk: Number(kiosk), ...stated }
-        : { op: 'change', change: change as 'remove' | 'leader', kiosk: Number(kiosk), ...stated };
-    }
+  record(line: HistoryLine): void {
+    this.history.push(line);
+    this.file.write(`${JSON.stringify(line)}\n`);
   }
+
+  async close(): Promise<void> {
+    await finished(this.file.end());
+  }
+}
+
+function toRequest(call: Call, timeoutMs: number, last: number): Request {
+  if (call.op === 'show') return { op: 'show', last };
+  const { requestId: id, ...fields } = call;
+  if (call.op !== 'change') return { ...fields, ...(call.op === 'void' && { reason: 'changed their mind' }), id, timeoutMs } as Request;
+  const [change, kiosk] = call.change.split(' ');
+  return { ...(change === 'add' ? { op: 'add_kiosk' } : { op: 'change', change }), kiosk: Number(kiosk), id, timeoutMs } as Request;
 }

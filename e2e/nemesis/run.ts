@@ -12,15 +12,13 @@ import { aftermathOf, opened } from './aftermath';
 import { check } from './checker';
 import { CONTESTED, crowd, ENDLESS } from './clients';
 import { SmallDisk } from './disk';
+import { computeFigures, hasMajoritySold } from './figures';
+import { formatViolations } from './findings';
 import { Kiosks } from './kiosks';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
 import { CALM_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
-import type { EventPlan } from './pools';
-import { countConfirmedShows, countSold, hasMajoritySold } from './progress';
-import { now, Recorder } from './recorder';
-import { formatVerdict } from './report';
-import { Requester } from './requester';
+import { now, Requester } from './requester';
 import { RESERVED } from './reserves/clients';
 import { reservesTrial } from './reserves/trial';
 import { firstLine } from './sandbox';
@@ -84,13 +82,12 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const clocks = new Map<KioskId, Clock>();
   if (clockLibrary !== null) for (const id of ids) clocks.set(id, await Clock.make(clockLibrary, path.join(folder, `clock-${id}`)));
   const kiosks = new Kiosks(site, ids, clocks);
-  const recorder = new Recorder(path.join(folder, 'history.jsonl'));
   const connections = new Connections(site);
-  const requester = new Requester(connections, recorder);
+  const requester = new Requester(connections, path.join(folder, 'history.jsonl'));
   const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
-  const nemesis = new Nemesis({ kiosks, operator, recorder, hosts, disk });
+  const nemesis = new Nemesis({ kiosks, operator, requester, hosts, disk });
   try {
-    const stage: Stage = { kiosks, operator, requester, connections, nemesis, history: recorder.history };
+    const stage: Stage = { kiosks, operator, requester, connections, nemesis, history: requester.history };
     await kiosks.startAll();
     const open = await opened(stage);
     const { problems, figures } = open.ok ? await trial.run(stage) : { problems: [open.why], figures: null };
@@ -99,7 +96,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
   } finally {
     connections.close();
     await kiosks.killAll();
-    await recorder.close();
+    await requester.close();
   }
 }
 
@@ -124,10 +121,10 @@ function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Rando
     async run(stage) {
       const { kiosks, requester, nemesis, history } = stage;
       const least = { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S };
-      const isEnough = () =>
-        countSold(history) >= least.sold &&
-        countConfirmedShows(history) >= least.confirmedShows &&
-        tooCalm(plan, nemesis, seconds).length === 0;
+      const isEnough = () => {
+        const { sold, confirmedShows } = computeFigures(history);
+        return sold >= least.sold && confirmedShows >= least.confirmedShows && tooCalm(plan, nemesis, seconds).length === 0;
+      };
       const disturb = async () => {
         for (let round = 0; round < ROUNDS_MAX; round += 1) {
           await (course.kind === 'cuts' ? runCuts(stage, plan) : nemesis.run(plan));
@@ -139,9 +136,9 @@ function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Rando
       const aftermath = await aftermathOf(stage);
       const problems = [...tooCalm(plan, nemesis, seconds)];
       if (!aftermath.ok) return { problems: [aftermath.why, ...problems], figures: null };
-      const verdict = check({ history, dumps: aftermath.dumps, events: await plansOf(kiosks) }, least);
-      if (verdict.violations.length + verdict.tooLittle.length > 0) problems.push(formatVerdict(verdict));
-      return { problems, figures: { ...verdict.figures } };
+      const verdict = check({ history, dumps: aftermath.dumps, events: (await kiosks.site.readSite()).events }, least);
+      problems.push(...formatViolations(verdict.violations), ...verdict.tooLittle.map((reason) => `TOO LITTLE ${reason}`));
+      return { problems, figures: verdict.figures };
     },
   };
 }
@@ -183,15 +180,6 @@ async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
   if (typeof hosts === 'string') throw new Error(hosts);
   await hosts.run(kiosks[0]!, 'iptables -w -L -n');
   return hosts;
-}
-
-async function plansOf(kiosks: Kiosks): Promise<readonly EventPlan[]> {
-  const { events } = await kiosks.site.readSite();
-  return events.map(({ id, capacity, categories }) => ({
-    id,
-    capacity,
-    prices: new Map(categories.map((category) => [category.id, category.price])),
-  }));
 }
 
 /** Why there were too few faults; empty if there were enough. */

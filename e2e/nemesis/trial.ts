@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Scene } from './aftermath';
 import type { HistoryLine } from './history';
 import type { Nemesis } from './nemesis';
-import { now } from './recorder';
+import { now } from './requester';
 
 const WAIT_MS = 60_000;
 const LOOK_MS = 100;

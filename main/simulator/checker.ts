@@ -10,7 +10,7 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Member, type Shop } from '../log/values';
 import type { Entry } from '../paxos';
 import { ALPHA } from '../paxos';
-import { Books } from './books';
+import { Model, matches } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
 import { ReserveChecker } from './reserveChecker';
 import { demand, Violation } from './violation';
@@ -40,24 +40,17 @@ export class Checker {
   private readonly promisedAloud = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
   private readonly ownBallots = new Map<string, object>();
-  private readonly owners = new Map<string, string>();
-  private readonly effects = new Map<string, { readonly slot: number; readonly result: CommandResult }>();
   /** For each request id, the number of attempts whose clients have not been told that nothing was done. */
   private readonly attempts = new Map<string, number>();
-  private readonly acknowledged = new Map<string, string>();
   /** The slot up to which each incarnation has the log on disk as chosen. */
   private readonly heldAsChosen = new Map<string, number>();
   private version = 1;
-  private readonly books = new Books();
-  readonly reserves = new ReserveChecker(this.owners, this.books);
+  private readonly model = new Model();
+  readonly reserves = new ReserveChecker(this.model);
   /** For each ballot, the slots in which its leader proposed a membership change; and every such proposal by anyone. */
   private readonly changes = new Map<string, Set<number>>();
   private readonly proposedBefore = new Set<string>();
   private readonly forgetful = new Set<string>();
-  /** Requests that were cancelled, or whose sale was voided. */
-  private readonly undone = new Set<string>();
-  /** Requests of the sales whose payment was corrected. */
-  private readonly repaid = new Set<string>();
   /** The requests whose command is in the log, or whose offline sale is. */
   private readonly executed = new Set<string>();
   private highestAcknowledged = 0;
@@ -122,7 +115,7 @@ export class Checker {
       this.checkQuorum(kiosk, entry, value);
       this.chosen.push({ value, hash });
       this.learn(entry);
-      this.checkEffects(entry, results);
+      this.checkResults(entry, results);
       if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
       return;
     }
@@ -247,25 +240,14 @@ export class Checker {
 
   /** A client must get the result that the log has for its request. */
   private checkResult(command: Command, result: CommandResult): void {
-    // Such a request may have two sales, and so two answers.
+    // A request that was sold offline may have two sales, and so two results.
     if (this.reserves.requests.has(command.requestId)) return;
-    const effect = this.effects.get(command.requestId);
-    demand(effect !== undefined, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
-    const { duplicate: _repeat, ...told } = result;
-    const first = this.acknowledged.get(command.requestId);
-    const text = this.repaid.has(command.requestId) ? withoutPayment(canonicalJson(told)) : canonicalJson(told);
-    // A sale that was undone since may get another answer, and one whose payment was corrected another payment. Nothing else may change.
-    const undone = command.op === 'buy' && (result.ok ? result.op === 'buy' && result.voided === true : result.reason === 'cancelled');
-    demand(
-      !undone || this.undone.has(command.requestId),
-      'one answer',
-      `${command.requestId} was answered as undone, but nothing has undone it`,
-    );
-    if (!undone && (result.ok || result.reason !== 'id_reused')) {
-      demand(first === undefined || first === text, 'one answer', `${command.requestId} was answered ${first}, then ${text}`);
-      this.acknowledged.set(command.requestId, text);
-    }
-    this.highestAcknowledged = Math.max(this.highestAcknowledged, effect.slot);
+    const versions = this.model.resultsOf(command);
+    demand(versions.length > 0, 'acknowledged means committed', `${command.requestId} was answered, but no slot holds it`);
+    // The kiosk may lag behind, so any result that the request has had is correct.
+    const version = versions.find((one) => matches(result, one.result));
+    demand(version !== undefined, 'one answer', `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`);
+    this.highestAcknowledged = Math.max(this.highestAcknowledged, version.slot);
   }
 
   /** Call when a read begins: its result must include every sale answered by now. */
@@ -390,76 +372,16 @@ export class Checker {
     }
   }
 
-  private checkEffects({ slot, value }: Entry<Shop>, results: readonly CommandResult[]): void {
-    if (value.kind === 'batch' || value.kind === 'recovery') this.books.tell(value.at);
+  private checkResults({ slot, value }: Entry<Shop>, results: readonly CommandResult[]): void {
     for (const [index, command] of commandsIn(value).entries()) {
       const result = results[index]!;
       if (result.duplicate) continue;
       this.checkNotRefused(command.requestId);
       if (command.op === 'settle') for (const { requestId } of command.sales) this.checkNotRefused(requestId);
       this.reserves.enter(command, result);
-      if (command.op === 'lend' || command.op === 'settle' || (!result.ok && result.reason === 'lent')) continue;
-      demand(
-        !this.effects.has(command.requestId),
-        'exactly once',
-        `${command.requestId} takes effect in slot ${this.effects.get(command.requestId)?.slot} and again in slot ${slot}`,
-      );
-      this.effects.set(command.requestId, { slot, result });
-      // Every response must equal this one.
-      this.acknowledged.set(command.requestId, canonicalJson(result));
-      this.books.enter(command, result);
-      if (result.ok && result.op === 'payment') this.corrected(this.requestOf(result.sale));
-      if (!result.ok || (result.op !== 'buy' && result.op !== 'cancel' && result.op !== 'void')) continue;
-      if (result.op === 'cancel') this.cancelled(result.target, slot, result);
-      for (const { event, tickets } of result.items) {
-        for (const number of tickets) {
-          const ticket = `${event} ${number}`;
-          // The place of a used ticket stays taken.
-          if (result.op === 'void' && result.used.some((used) => used.event === event && used.tickets.includes(number))) continue;
-          if (result.op !== 'buy') {
-            demand(
-              this.owners.get(ticket) === result.sale,
-              'no ticket twice',
-              `ticket ${ticket} is returned by sale ${result.sale}, which does not own it`,
-            );
-            this.owners.delete(ticket);
-            continue;
-          }
-          demand(
-            !this.owners.has(ticket),
-            'no ticket twice',
-            `ticket ${ticket} is in sale ${this.owners.get(ticket)} and in sale ${result.sale}`,
-          );
-          this.owners.set(ticket, result.sale);
-        }
-      }
-      if (result.op === 'void') this.undone.add(this.requestOf(result.sale));
     }
+    this.model.check(slot, value, results);
   }
-
-  private cancelled(target: string, slot: number, result: CommandResult): void {
-    this.undone.add(target);
-    if (!this.effects.has(target)) this.effects.set(target, { slot, result });
-  }
-
-  private corrected(requestId: string): void {
-    this.repaid.add(requestId);
-    const first = this.acknowledged.get(requestId);
-    if (first !== undefined) this.acknowledged.set(requestId, withoutPayment(first));
-  }
-
-  private requestOf(sale: string): string {
-    for (const [id, { result }] of this.effects) if (result.ok && result.op === 'buy' && result.sale === sale) return id;
-    const reported = this.reserves.reported.get(sale);
-    if (reported !== undefined) return reported.requestId;
-    throw new Violation(`no ghosts: sale ${sale} is undone, but no request made it`);
-  }
-}
-
-/** @param answer as JSON */
-function withoutPayment(answer: string): string {
-  const { payment: _payment, ...rest } = JSON.parse(answer) as Record<string, unknown>;
-  return canonicalJson(rest);
 }
 
 function higher(a: Ballot, b: Ballot): Ballot {

@@ -19,7 +19,11 @@ interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserve
 }
 
 const DISAGREE =
-  /one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|exactly once|one answer|nothing is held there/;
+  /one value per slot|would change its value|two values in ballot|another value than the chosen one|equal state|quorum:|no ticket twice|should be a duplicate|one answer|nothing is held there/;
+
+const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
+/** The product and the model disagree about which tickets are on hold, and so about how many are left. */
+const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_enough|unknown_hold))/;
 
 const REDS: readonly Red[] = [
   { name: 'votes before the disk has synced', rules: { mayLeave: () => true }, caughtBy: /durable first/ },
@@ -151,13 +155,13 @@ const REDS: readonly Red[] = [
   {
     name: 'forgets a cancel that came before its buy (S22)',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { addCancelled: () => {} }) },
-    caughtBy: /exactly once|one answer|acknowledged means committed/,
+    caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
   },
   {
     name: 'does not count print claims (S23)',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { claim: () => 0 }) },
     faults: { otherRequestChance: 1 },
-    caughtBy: /two originals|cancel after a claim|print claim/,
+    caughtBy: /print should succeed.*got .*"copies":\[0|cancel should be refused as printed|confirm should succeed/,
   },
   {
     name: 'cancels a sale after a print claim',
@@ -174,18 +178,18 @@ const REDS: readonly Red[] = [
       },
     },
     faults: { otherRequestChance: 1 },
-    caughtBy: /cancel after a claim/,
+    caughtBy: /cancel should be refused as printed/,
   },
   {
     name: 'admits two people with one ticket',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
-    caughtBy: /admitted once|used tickets/,
+    caughtBy: USED_TWICE,
   },
   {
     name: 'sells in a closed shift',
     variant: { spoil: (tickets) => Object.assign(tickets.shifts, { isOpen: () => true }) },
-    caughtBy: /drawer/,
+    caughtBy: /should be refused as no_shift/,
   },
   {
     name: 'sells held tickets to others',
@@ -201,13 +205,13 @@ const REDS: readonly Red[] = [
       },
     },
     faults: { otherRequestChance: 1 },
-    caughtBy: /hold:/,
+    caughtBy: HOLD_IGNORED,
   },
   {
     name: 'sells after the end, and never ends a hold',
     variant: { spoil: ({ inventory }) => Object.assign(inventory, { advance: () => {} }) },
     faults: { otherRequestChance: 1 },
-    caughtBy: /closed event|hold:/,
+    caughtBy: new RegExp(`should be refused as closed|${HOLD_IGNORED.source}`),
   },
   {
     name: 'lets a request that cancels itself take effect twice',
@@ -225,12 +229,13 @@ const REDS: readonly Red[] = [
   {
     name: 'forgets refusals',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).requests.recent, { find: () => null }) },
-    caughtBy: /exactly once|one answer|duplicate/,
+    caughtBy: /should be a duplicate|one answer/,
   },
   {
     name: 'returns tickets twice',
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { giveBack: () => {} }) },
-    caughtBy: /undone once|is returned (by|but)|more tickets .* came back|no ticket twice|one answer|but it is not a live sale/,
+    caughtBy:
+      /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
   },
 ];
 
@@ -325,7 +330,7 @@ const RESERVE_REDS: readonly Red[] = [
     name: 'forgets who was admitted before the report',
     variant: { spoil: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
-    caughtBy: /admitted once|used tickets/,
+    caughtBy: USED_TWICE,
   },
 ];
 

@@ -7,13 +7,14 @@ import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
 import type { Message } from '../log/messages';
 import { commandsIn } from '../log/values';
 import type { Tickets } from '../tickets';
-import { type Books, ticketNames } from './books';
+import { listTickets, type Model } from '../tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
 import { demand } from './violation';
 
 /**
- * The rules of docs/reserves.md. It sees what clients hear from ledgers, and each command in log order. A ticket is "event number". The
- * simulated operator writes off truthfully, so no number may ever be sold twice.
+ * Checks the rules of docs/reserves.md that involve a kiosk's ledger; the model checks those that only involve the log. It sees the results
+ * that clients get from ledgers, and each command in log order. The simulated operator only writes off numbers that are really unsold, so no
+ * number may ever be sold twice.
  */
 export class ReserveChecker {
   /** The sales from reserves that a client has heard of, and those that the log has: by name. */
@@ -25,23 +26,18 @@ export class ReserveChecker {
   readonly commands: Command[] = [];
   /** How often the log said `lent`. */
   recalls = 0;
-  /** The incarnation that each ticket is lent to, also after a write-off has held it back. */
-  private readonly lent = new Map<string, string>();
+  /** The incarnation that holds each reserve. */
+  private readonly holders = new Map<string | undefined, string>();
   /** Tickets in customers' hands whose sale is not reported, with that sale. */
   private readonly unreported = new Map<string, string>();
   private readonly newest = new Map<number, string>();
-  private readonly buys = new Map<string, BuyResult>();
   /** The originals that ledgers have allowed, as "sale event number"; and the requests that ledgers have answered. */
   private readonly originals = new Set<string>();
   private readonly pages = new Set<string>();
   /** Sales of which a client said that no paper came out. They may have a second original. */
   readonly missing = new Set<string>();
 
-  /** @param owners the sale of each ticket that is sold in the log */
-  constructor(
-    private readonly owners: Map<string, string>,
-    private readonly books: Books,
-  ) {}
+  constructor(private readonly model: Model) {}
 
   onLedgerResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult): void {
     if (!result.ok) return;
@@ -70,20 +66,8 @@ export class ReserveChecker {
   enter(command: Command, result: CommandResult): void {
     if (command.op === 'lend' || command.op === 'settle') this.commands.push(command);
     if (!result.ok) {
-      demand(command.op !== 'settle', 'reported once', `a settle is refused: ${result.reason}`);
       if (result.reason === 'lent') this.recalls += 1;
-      const isSoldOffline = command.op === 'admit' && this.unreported.get(`${command.event} ${command.number}`) === command.sale;
-      demand(
-        !isSoldOffline || result.reason !== 'unknown_sale',
-        'gate',
-        `a gate does not know a ticket from a reserve (${command.requestId})`,
-      );
       return;
-    }
-    if (result.op === 'buy') {
-      this.buys.set(result.sale, result);
-      for (const ticket of ticketNames(result.items))
-        demand(!this.lent.has(ticket), 'no ticket twice', `sale ${result.sale} has ticket ${ticket}, which is lent`);
     }
     if (command.op === 'lend' && result.op === 'lend') this.lend(command, result);
     if (command.op === 'settle' && result.op === 'settle') this.report(command.sales, result);
@@ -98,22 +82,15 @@ export class ReserveChecker {
   /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. */
   checkPools({ inventory }: Tickets): void {
     if (this.newest.size === 0) return;
-    const lentNumbers = numbersByEvent(this.lent.keys());
-    const soldNumbers = numbersByEvent(this.owners.keys());
     for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
-      const away = lentNumbers.get(spec.id) ?? [];
-      const taken = [...away, ...(soldNumbers.get(spec.id) ?? [])];
-      const areApart =
-        new Set(taken).size === taken.length && !taken.some((n) => free.some(([first, count]) => n >= first && n < first + count));
+      const { lent: away, sold } = this.model.events.get(spec.id)!;
+      const taken = [...away.keys(), ...sold.keys()];
+      const areApart = !taken.some((n) => free.some(([first, count]) => n >= first && n < first + count));
       demand(areApart, 'pool', `a number of ${spec.id} is more than one of free, lent and sold`);
       const sum = free.reduce((before, [, count]) => before + count, taken.length);
       demand(sum === spec.capacity, 'pool', `${sum} numbers of ${spec.id} are accounted for, but it has ${spec.capacity}`);
-      demand(
-        lent + heldBack === away.length,
-        'pool',
-        `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${away.length} in all`,
-      );
+      demand(lent + heldBack === away.size, 'pool', `${spec.id} counts ${lent} lent and ${heldBack} held back, not ${away.size} in all`);
     }
   }
 
@@ -126,8 +103,9 @@ export class ReserveChecker {
     const { disputedBy } = kiosk.engine!.view(kiosk.clock());
     demand(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
-    for (const ticket of ticketNames(result.items)) {
-      const isOwn = this.lent.get(ticket) === incarnation && !this.unreported.has(ticket);
+    for (const { event, number } of listTickets(result.items)) {
+      const ticket = `${event} ${number}`;
+      const isOwn = this.holders.get(this.model.events.get(event)?.lent.get(number)) === incarnation && !this.unreported.has(ticket);
       demand(isOwn, 'no ticket twice', `kiosk ${kiosk.id} sells ticket ${ticket} offline, but has sold it or given it back`);
       this.unreported.set(ticket, sale);
     }
@@ -143,59 +121,37 @@ export class ReserveChecker {
     }
   }
 
-  private lend({ kiosk, incarnation, after }: LendCommand, { reserve, lent }: LendResult): void {
+  private lend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
     if (reserve === null) return;
     demand(after === (this.newest.get(kiosk) ?? null), 'late lend', `kiosk ${kiosk} gets a second reserve after ${after}`);
     this.newest.set(kiosk, reserve);
-    for (const ticket of ticketNames(lent)) {
-      demand(!this.lent.has(ticket) && !this.owners.has(ticket), 'no ticket twice', `ticket ${ticket} is lent, but is not free`);
-      this.lent.set(ticket, incarnation);
-    }
+    this.holders.set(reserve, incarnation);
   }
 
-  private report(given: readonly ReserveSale[], { sales, notes }: Report): void {
+  private report(given: readonly ReserveSale[], { sales }: Report): void {
     for (const { sale, items, total } of sales) {
       const made = given.find((one) => one.sale === sale)!;
       const told = this.answered.get(sale)?.result ?? { items, total };
       const tickets = ticketNames(items);
-      demand(!this.reported.has(sale), 'reported once', `sale ${sale} enters the log twice`);
       demand(told.total === total && ticketNames(told.items).join() === tickets.join(), 'reported once', `sale ${sale} has changed`);
       this.reported.set(sale, made);
       this.requests.add(made.requestId);
-      const own = notes.filter((note) => note.sale === sale);
-      for (const note of own) if (note.kind === 'replaced') this.cancel(made.requestId, note.other);
-      this.books.reported(made, own.some(({ kind }) => kind === 'repeated' || kind === 'request_cancelled') ? null : made.requestId);
       for (const [place, ticket] of tickets.entries()) {
-        demand(this.lent.delete(ticket), 'no ticket twice', `sale ${sale} has ticket ${ticket}, which is not lent`);
         const isClaimed = made.marks.claims[place]! > 0 || this.missing.has(sale);
         demand(isClaimed || !this.originals.has(`${sale} ${ticket}`), 'two originals', `sale ${sale} is reported without its print claims`);
         this.unreported.delete(ticket);
-        this.owners.set(ticket, sale);
       }
     }
-  }
-
-  private cancel(target: string, sale: string): void {
-    const { items, slot } = this.buys.get(sale)!;
-    this.books.cancelled(target, { ok: true, op: 'cancel', target, sale, items, slot });
-    for (const ticket of ticketNames(items)) this.owners.delete(ticket);
   }
 
   private free(freed: readonly Numbers[]): void {
     for (const ticket of ticketNames(freed)) {
       demand(!this.unreported.has(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was sold as ${this.unreported.get(ticket)}`);
-      demand(this.lent.delete(ticket), 'no ticket twice', `ticket ${ticket} is freed, but was not lent`);
     }
   }
 }
 
-function numbersByEvent(tickets: Iterable<string>): ReadonlyMap<string, readonly number[]> {
-  const numbers = new Map<string, number[]>();
-  for (const ticket of tickets) {
-    const space = ticket.indexOf(' ');
-    const event = ticket.slice(0, space);
-    if (!numbers.has(event)) numbers.set(event, []);
-    numbers.get(event)!.push(Number(ticket.slice(space + 1)));
-  }
-  return numbers;
+/** Names each ticket as "event number". */
+function ticketNames(items: readonly Numbers[]): readonly string[] {
+  return listTickets(items).map(({ event, number }) => `${event} ${number}`);
 }

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Code } from '../findings';
 import type { HistoryLine } from '../history';
-import type { LoggedCommand } from '../logJson';
-import type { ReserveCode } from './book';
-import { check } from './checker';
+import type { LoggedCommand } from '../logs';
+import { check, type ReserveCode } from './checker';
 
 const event = 'match';
-const STOCK = { event, capacity: 6, priceCents: 100 };
+const EVENTS = [{ id: event, name: 'Match', capacity: 6, categories: [{ id: 'adult', name: 'Adult', price: 100 }] }];
 
 const items = (...tickets: number[]) => [{ event, category: 'adult', n: tickets.length, tickets }];
 const sale = (name: string, requestId: string, ...tickets: number[]) => ({
@@ -18,19 +17,24 @@ const sale = (name: string, requestId: string, ...tickets: number[]) => ({
 type Sale = ReturnType<typeof sale>;
 
 const GIVEN_UP = sale('2.1', 'a', 4);
-const ALONE = sale('1.1001', 'a', 1);
+const OFFLINE = sale('1.1001', 'a', 1);
 const REST = sale('5.1', 'b', 2, 3, 4, 5, 6);
 
 const command = (op: string, kiosk: number, fields: object, result: object) => ({ op, kiosk, ...fields, result }) as LoggedCommand;
-const lend = (kiosk: number, ...tickets: number[]) => command('lend', kiosk, {}, { ok: true, reserve: '1.1', lent: items(...tickets) });
-const buy = (kiosk: number, made: Sale) => command('buy', kiosk, { event, requestId: made.requestId }, { ok: true, ...made });
-const refuse = (requestId: string, n: number, reason: string) => command('buy', 2, { event, requestId, n }, { ok: false, reason });
+const lend = (kiosk: number, ...tickets: number[]) =>
+  command('lend', kiosk, {}, { ok: true, reserve: `${kiosk}.1`, lent: items(...tickets) });
+const buy = (kiosk: number, made: Sale) => {
+  const payment = { kind: 'cash', given: made.total, change: 0, rounding: 0 };
+  return command('buy', kiosk, made, { ok: true, ...made, tickets: made.items[0]!.tickets, payment, shift: null });
+};
+const refuse = (requestId: string, n: number, reason: string) =>
+  command('buy', 2, { requestId, items: [{ event, category: 'adult', n }] }, { ok: false, reason });
 const settle = (sales: Sale[], ...freed: number[]) =>
   command(
     'settle',
     1,
     { reserve: '1.1' },
-    { ok: true, sales, freed: items(...freed), notes: [{ kind: 'replaced', sale: ALONE.sale, other: GIVEN_UP.sale }] },
+    { ok: true, sales, freed: items(...freed), notes: [{ kind: 'replaced', sale: OFFLINE.sale, other: GIVEN_UP.sale }] },
   );
 
 const attempt = (kiosk: number, call: object, outcome: object) =>
@@ -41,34 +45,38 @@ const heard = (requestId: string, reason: string) => attempt(2, { op: 'buy', req
 const printed = (requestId: string, made: Sale, copy: number) =>
   attempt(1, { op: 'print', requestId, sale: made.sale, tickets: [{ event, number: made.items[0]!.tickets[0] }] }, ok({ copies: [copy] }));
 const shown = (hash: string, counts: object = {}) =>
-  attempt(1, { op: 'show' }, ok({ applied: 2, hash, events: [{ id: event, sold: 1, lent: 3, remaining: 5, ...counts }] }));
+  attempt(
+    1,
+    { op: 'show' },
+    ok({ applied: 2, hash, log: [], events: [{ id: event, capacity: 6, sold: 1, lent: 3, remaining: 5, ...counts }] }),
+  );
 const cut = (kiosk: number, start: number, end: number): HistoryLine => ({ type: 'isolation', kiosks: [kiosk], hears: false, start, end });
 
-/** Kiosk 1 is cut off with a buy under way, and sells it alone. Then kiosk 2 recalls the reserve and sells the rest. */
+/** Kiosk 1 is cut off with a buy under way, and sells it offline. Then kiosk 2 recalls the reserve and sells the rest. */
 const LOG = {
   lend: lend(1, 1, 2, 3),
   givenUp: buy(1, GIVEN_UP),
   recall: refuse('b', 5, 'lent'),
-  settle: settle([ALONE], 2, 3),
+  settle: settle([OFFLINE], 2, 3),
   rest: buy(2, REST),
   last: refuse('c', 1, 'sold_out'),
 };
 const HISTORY = [
   cut(1, 10, 40),
-  sold(1, ALONE, true),
+  sold(1, OFFLINE, true),
   sold(2, GIVEN_UP),
-  printed('p', ALONE, 0),
-  printed('p', ALONE, 0),
-  printed('q', ALONE, 1),
+  printed('p', OFFLINE, 0),
+  printed('p', OFFLINE, 0),
+  printed('q', OFFLINE, 1),
   sold(2, REST),
   heard('c', 'sold_out'),
   shown('h'),
 ];
 
-/** Other commands in all logs or in that of kiosk 2, and one more line of history. */
+/** Replaces commands in all logs or only in that of kiosk 2, or adds a line to the history. */
 type Change = Partial<typeof LOG> & { readonly atKiosk2?: Partial<typeof LOG>; readonly line?: HistoryLine };
 
-function verdictOf({ atKiosk2, line, ...everywhere }: Change) {
+function checkChanged({ atKiosk2, line, ...everywhere }: Change) {
   const dumps = [everywhere, { ...everywhere, ...atKiosk2 }].map((changed, index) => ({
     kiosk: index + 1,
     sequence: 1,
@@ -80,55 +88,63 @@ function verdictOf({ atKiosk2, line, ...everywhere }: Change) {
       commands: [one],
     })),
   }));
-  return check(line === undefined ? HISTORY : [...HISTORY, line], dumps, STOCK);
+  return check(line === undefined ? HISTORY : [...HISTORY, line], dumps, EVENTS);
 }
 
 const BAD: readonly (readonly [Code | ReserveCode, string, Change])[] = [
-  ['double-sold', 'a number sold alone is sold again', { rest: buy(2, sale('5.1', 'b', 1, 2, 3, 4, 5)) }],
-  ['not-free', 'the log sells a lent number', { givenUp: buy(1, sale('2.1', 'a', 3)) }],
-  ['not-free', 'a sold number is lent', { last: lend(2, 6) }],
-  ['not-free', 'a number above the capacity is lent', { last: lend(2, 7) }],
-  ['not-lent', 'a kiosk sells from the reserve of another', { lend: lend(2, 1, 2, 3) }],
-  ['not-lent', 'a sold number is freed', { settle: settle([ALONE], 1, 2, 3) }],
-  ['committed-twice', 'two sales have one name', { rest: buy(2, { ...REST, sale: ALONE.sale }) }],
-  ['committed-twice', 'the log sells a request twice', { rest: buy(2, { ...REST, requestId: 'a' }) }],
-  ['committed-twice', 'a kiosk sells a request alone twice', { settle: settle([ALONE, sale('1.1002', 'a', 2)], 3) }],
-  ['wrong-total', 'a report has another price', { settle: settle([{ ...ALONE, total: 1 }], 2, 3) }],
-  ['phantom', 'nobody asked for a reported sale', { settle: settle([ALONE, sale('1.1002', 'x', 2)], 3) }],
-  ['lost-ack', 'a sale made alone is not reported', { line: sold(1, sale('1.1002', 'x', 2), true) }],
+  ['wrong-result', 'a number sold offline is sold again', { rest: buy(2, sale('5.1', 'b', 1, 2, 3, 4, 5)) }],
+  ['wrong-result', 'the log sells a lent number', { givenUp: buy(1, sale('2.1', 'a', 3)) }],
+  ['wrong-result', 'a sold number is lent', { last: lend(2, 6) }],
+  ['wrong-result', 'a number above the capacity is lent', { last: lend(2, 7) }],
+  ['wrong-result', 'a kiosk sells from the reserve of another', { lend: lend(2, 1, 2, 3) }],
+  ['wrong-result', 'a sold number is freed', { settle: settle([OFFLINE], 1, 2, 3) }],
+  ['wrong-result', 'two sales have one name', { rest: buy(2, { ...REST, sale: OFFLINE.sale }) }],
+  ['wrong-result', 'the log sells a request twice', { rest: buy(2, { ...REST, requestId: 'a' }) }],
+  ['sold-offline-twice', 'a kiosk sells a request offline twice', { settle: settle([OFFLINE, sale('1.1002', 'a', 2)], 3) }],
+  ['wrong-result', 'a report has another price', { settle: settle([{ ...OFFLINE, total: 1 }], 2, 3) }],
+  ['phantom', 'nobody asked for a reported sale', { settle: settle([OFFLINE, sale('1.1002', 'x', 2)], 3) }],
+  ['lost-ack', 'a sale made offline is not reported', { line: sold(1, sale('1.1002', 'x', 2), true) }],
   ['lost-ack', 'a sale through the log is missing', { line: sold(2, sale('9.1', 'x', 2)) }],
-  ['answer-mismatch', 'other numbers', { line: sold(1, { ...ALONE, items: items(2) }, true) }],
-  ['answer-mismatch', 'another total', { line: sold(1, { ...ALONE, total: 1 }, true) }],
-  ['answer-mismatch', 'another request', { line: sold(1, { ...ALONE, requestId: 'x' }, true) }],
-  ['answer-mismatch', 'another kiosk', { line: sold(2, ALONE, true) }],
-  ['wrong-replacement', 'a sale of another kiosk', { givenUp: buy(2, GIVEN_UP) }],
-  ['wrong-replacement', 'a sale of another request', { givenUp: buy(1, { ...GIVEN_UP, requestId: 'x' }) }],
-  ['wrong-replacement', 'a printed sale', { line: printed('r', GIVEN_UP, 0) }],
-  ['two-originals', 'a claim is forgotten', { line: printed('r', ALONE, 0) }],
-  ['false-sold-out', 'reserves hold enough', { recall: refuse('b', 5, 'not_enough') }],
-  ['false-sold-out', 'some tickets are left', { recall: refuse('b', 6, 'sold_out') }],
-  ['refusal-mismatch', 'a kiosk says sold out by itself', { line: heard('x', 'sold_out') }],
-  ['refusal-mismatch', 'a client hears of a recall', { line: heard('c', 'lent') }],
-  ['show-sum', 'too few are lent', { line: shown('h', { lent: 2 }) }],
-  ['show-sum', 'too many are sold', { line: shown('h', { sold: 2, remaining: 4 }) }],
-  ['show-sum', 'too few are left', { line: shown('h', { remaining: 2 }) }],
-  ['unsold', 'a number is lost', { rest: buy(2, sale('5.1', 'b', 2, 3, 4, 5)) }],
+  ['wrong-response', 'other numbers', { line: sold(1, { ...OFFLINE, items: items(2) }, true) }],
+  ['wrong-response', 'another total', { line: sold(1, { ...OFFLINE, total: 1 }, true) }],
+  ['wrong-response', 'another request', { line: sold(1, { ...OFFLINE, requestId: 'x' }, true) }],
+  ['wrong-response', 'another kiosk', { line: sold(2, OFFLINE, true) }],
+  ['wrong-result', 'a report replaces a sale of another kiosk', { givenUp: buy(2, GIVEN_UP) }],
+  ['wrong-result', 'a report replaces a sale of another request', { givenUp: buy(1, { ...GIVEN_UP, requestId: 'x' }) }],
+  ['printed-and-replaced', 'a printed sale', { line: printed('r', GIVEN_UP, 0) }],
+  ['two-originals', 'a claim is forgotten', { line: printed('r', OFFLINE, 0) }],
+  ['wrong-result', 'not enough, although the reserves have enough', { recall: refuse('b', 5, 'not_enough') }],
+  ['wrong-result', 'sold out, although some tickets are left', { recall: refuse('b', 6, 'sold_out') }],
+  ['wrong-response', 'a kiosk says sold out by itself', { line: heard('x', 'sold_out') }],
+  ['wrong-response', 'a client hears of a recall', { line: heard('c', 'lent') }],
+  ['wrong-counts', 'too few are lent', { line: shown('h', { lent: 2 }) }],
+  ['wrong-counts', 'too many are sold', { line: shown('h', { sold: 2, remaining: 4 }) }],
+  ['wrong-counts', 'too few are left', { line: shown('h', { remaining: 2 }) }],
+  ['unsold', 'a number is lost', { rest: buy(2, sale('5.1', 'b', 2, 3, 4, 5)), last: lend(2) }],
   ['state-diverged', 'hashes differ', { line: shown('other') }],
   ['log-diverged', 'reports differ', { atKiosk2: { settle: settle([], 1, 2, 3) } }],
-  ['idle-alone', 'a kiosk sells only through the log', { line: cut(2, 10, 40) }],
-  ['idle-alone', 'a kiosk sells only before its cut', { line: cut(1, 50, 60) }],
-  ['idle-alone', 'a kiosk sells only after its cut', { line: cut(1, 0, 5) }],
+  ['idle-offline', 'a kiosk sells only through the log', { line: cut(2, 10, 40) }],
+  ['idle-offline', 'a kiosk sells only before its cut', { line: cut(1, 50, 60) }],
+  ['idle-offline', 'a kiosk sells only after its cut', { line: cut(1, 0, 5) }],
   ['no-recall', 'no buy needs a reserve', { recall: lend(2) }],
 ];
 
 describe('a history with reserves', () => {
   it('passes if it is correct', () => {
-    const { violations, figures } = verdictOf({});
+    const { violations, figures } = checkChanged({});
     expect(violations).toEqual([]);
-    expect(figures).toMatchObject({ sales: 2, aloneAt1: 1, aloneAt2: 0, replaced: 1, originals: 1, firstSaleMaxMs: 20, recallMaxMs: 10 });
+    expect(figures).toMatchObject({
+      sales: 2,
+      offlineAt1: 1,
+      offlineAt2: 0,
+      replaced: 1,
+      originals: 1,
+      firstSaleMaxMs: 20,
+      recallMaxMs: 10,
+    });
   });
 
   it.each(BAD)('fails with %s: %s', (code, _, change) => {
-    expect(verdictOf(change).violations.map((violation) => violation.code)).toContain(code);
+    expect(checkChanged(change).violations.map((violation) => violation.code)).toContain(code);
   });
 });

@@ -1,35 +1,49 @@
-import type { KioskId, Slot } from '../../../shared/ballot';
+import { type Model, type ModelSale, matches } from '../../../main/tickets/testing/model';
+import type { KioskId } from '../../../shared/ballot';
+import type { Command } from '../../../shared/commands';
+import type { EventSpec } from '../../../shared/domain/site';
 import { Findings } from '../findings';
-import { type Attempt, type BuyAttempt, type HistoryLine, isAttempt, type PrintAttempt, type ShowAttempt } from '../history';
-import { compareDumps, type Dump } from '../logs';
-import { Book, type ReserveCode, type Stock } from './book';
+import { type BuyAttempt, type HistoryLine, listAttempts, type PrintAttempt } from '../history';
+import { compareDumps, type Dump, type LoggedCommand } from '../logs';
+import { Replay } from '../replay';
+import { checkShows } from '../responses';
 
-type Found = Findings<ReserveCode>;
+/** The violations that only a run with reserves can have. */
+export type ReserveCode = 'sold-offline-twice' | 'printed-and-replaced' | 'two-originals' | 'unsold' | 'idle-offline' | 'no-recall';
 
 /**
- * Checks a run with reserves that ended sold out. The log must account for every number, and every answer must match the log. So no
- * number is on two valid tickets. Sales made alone enter the log late, so their order is not checked.
+ * Checks a run with reserves that ended with the first event sold out. The log must agree with the reference model, and every response must
+ * agree with the log, so no number is on two valid tickets. Offline sales enter the log late, so their order is not checked.
  */
-export function check(history: readonly HistoryLine[], dumps: readonly Dump[], stock: Stock) {
-  const findings: Found = new Findings();
-  const book = new Book(stock, compareDumps(dumps, findings), findings);
-  const buys = attemptsOf(history, 'buy').filter(({ call }) => call.items[0]?.event === stock.event);
-  for (const buy of buys) checkBuy(buy, book, findings);
-  checkRequests(buys, book, findings);
-  const originals = checkPrints(attemptsOf(history, 'print'), book, findings);
-  checkShows(attemptsOf(history, 'show'), book, stock, findings);
+export function check(history: readonly HistoryLine[], dumps: readonly Dump[], events: readonly EventSpec[]) {
+  const findings = new Findings<ReserveCode>();
+  const { id, capacity, categories } = events[0]!;
+  const entries = compareDumps(dumps, findings);
+  const replay = new Replay(events, entries, (logged) => toCommand(logged, categories[0]!.price), findings);
+  const { model, executed } = replay;
+  const listRefused = (...reasons: unknown[]) =>
+    new Set(executed.flatMap(({ command, result }) => (reasons.includes(result.reason) ? [command.requestId] : [])));
+
+  const buys = listAttempts(history, 'buy');
+  const refused = listRefused('sold_out', 'not_enough');
+  for (const buy of buys) checkBuy(buy, model, refused, findings);
+  checkRequests(buys, model, findings);
+  const originals = checkPrints(listAttempts(history, 'print'), model, findings);
+  checkShows(listAttempts(history, 'show'), entries, replay, findings);
   const firstSales = checkCuts(history, findings);
-  if (book.sold.size !== stock.capacity) findings.add('unsold', `${book.sold.size} of ${stock.capacity} tickets are sold at the end`);
-  const recalls = buys.filter(({ call }) => book.recalling.has(call.requestId)).map(({ start, end }) => end - start);
+  const { sold } = model.events.get(id)!;
+  if (sold.size !== capacity) findings.add('unsold', `${sold.size} of ${capacity} tickets are sold at the end`);
+  const recalling = listRefused('lent');
+  const recalls = buys.filter(({ call }) => recalling.has(call.requestId)).map(({ start, end }) => end - start);
   if (recalls.length === 0) findings.add('no-recall', 'no buy recalled a reserve');
 
   const kiosks = [...new Set(dumps.map(({ kiosk }) => kiosk))].sort();
-  const requests = new Set([...book.sales.values()].map(({ requestId }) => requestId));
+  const live = [...model.sales.values()].filter(({ status }) => status === 'live');
   const figures = {
-    sales: book.sales.size - book.replaced.size,
-    ...Object.fromEntries(kiosks.map((kiosk) => [`aloneAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
-    replaced: book.replaced.size,
-    soldElsewhereToo: book.sales.size - book.replaced.size - requests.size,
+    sales: live.length,
+    ...Object.fromEntries(kiosks.map((kiosk) => [`offlineAt${kiosk}`, soldOffline(history, kiosk, 0).length])),
+    replaced: model.sales.size - live.length,
+    soldElsewhereToo: live.length - new Set(live.map(({ requestId }) => requestId)).size,
     originals,
     firstSaleMinMs: Math.min(...firstSales),
     firstSaleMaxMs: Math.max(...firstSales),
@@ -39,56 +53,70 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], s
   return { violations: findings.violations, figures };
 }
 
+/**
+ * Rebuilds a command from its public form, for the model. The public form of a report lacks the print claims that were made offline, so
+ * prints are skipped here and left to `checkPrints`.
+ * @param price the price of a ticket, in cents
+ */
+function toCommand(logged: LoggedCommand, price: number): Command | null {
+  if (logged.op !== 'buy' && logged.op !== 'lend' && logged.op !== 'settle') return null;
+  const sales = logged.result.sales?.map(({ sale, requestId, items, total }) => ({
+    sale,
+    requestId,
+    kiosk: logged.kiosk,
+    items: items.map((item) => ({ ...item, price })),
+    payment: { kind: 'cash', given: total, change: 0, rounding: 0 },
+    marks: { claims: [], receipts: 0 },
+  }));
+  return { ...logged, sales } as unknown as Command;
+}
+
 /** The times after `since` at which a kiosk answered with a new sale from its reserve. */
 export function soldOffline(history: readonly HistoryLine[], at: KioskId, since: number): readonly number[] {
   const times = new Map<string, number>();
-  for (const { kiosk, outcome, end } of attemptsOf(history, 'buy'))
+  for (const { kiosk, outcome, end } of listAttempts(history, 'buy'))
     if (kiosk === at && outcome.kind === 'ok' && outcome.answer.unreported && !times.has(outcome.answer.sale))
       times.set(outcome.answer.sale, end);
   return [...times.values()].filter((time) => time > since);
 }
 
-function attemptsOf<Op extends Attempt['call']['op']>(history: readonly HistoryLine[], op: Op) {
-  return history.filter((line): line is Extract<Attempt, { call: { op: Op } }> => isAttempt(line) && line.call.op === op);
-}
-
-function checkBuy(attempt: BuyAttempt, book: Book, findings: Found): void {
+/** @param refused the requests that the log refused for lack of tickets */
+function checkBuy(attempt: BuyAttempt, model: Model, refused: ReadonlySet<string>, findings: Findings<ReserveCode>): void {
   const { kiosk, call, outcome } = attempt;
-  if (outcome.kind === 'refused' && !(book.refused.has(call.requestId) && ['sold_out', 'not_enough'].includes(outcome.reason)))
-    findings.add('refusal-mismatch', `${call.requestId} heard ${outcome.reason}, for which the log has no cause`, attempt);
+  if (outcome.kind === 'refused' && !(refused.has(call.requestId) && ['sold_out', 'not_enough'].includes(outcome.reason)))
+    findings.add('wrong-response', `${call.requestId} was refused as ${outcome.reason}, but not by the log`, attempt);
   if (outcome.kind !== 'ok') return;
-  const { sale, items, total, unreported } = outcome.answer;
-  const logged = book.sales.get(sale);
-  if (logged === undefined) findings.add('lost-ack', `sale ${sale} is not in the log`, attempt);
+  const { sale: id, items, total, unreported } = outcome.answer;
+  const sale = model.sales.get(id);
+  if (sale === undefined) findings.add('lost-ack', `sale ${id} is not in the log`, attempt);
   else if (
-    logged.requestId !== call.requestId ||
-    logged.numbers.join() !== book.numbersOf(items).join() ||
-    logged.total !== total ||
-    (unreported && !(logged.alone && logged.kiosk === kiosk))
+    !matches(sale, { requestId: call.requestId, ...(unreported && { offline: true, kiosk }) }) ||
+    !matches(sale.results[0]!.result, { items, total })
   )
-    findings.add('answer-mismatch', `sale ${sale} is different in the log`, attempt, logged);
+    findings.add('wrong-response', `sale ${id} is different in the log`, attempt, sale);
 }
 
-/** Every sale was asked for at its kiosk, and no kiosk sold a request alone twice. */
-function checkRequests(buys: readonly BuyAttempt[], book: Book, findings: Found): void {
-  const asked = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
-  const alone = new Set<string>();
-  for (const [name, sale] of book.sales) {
-    const key = `${sale.kiosk} ${sale.requestId} ${sale.numbers.length}`;
-    if (!asked.has(key)) findings.add('phantom', `nobody asked for sale ${name}`, sale);
-    if (!sale.alone) continue;
-    if (alone.has(key)) findings.add('committed-twice', `kiosk ${sale.kiosk} sold request ${sale.requestId} alone twice`, sale);
-    alone.add(key);
+/** Checks that every sale was requested at its kiosk, and that no kiosk sold a request offline twice. */
+function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Findings<ReserveCode>): void {
+  const requested = new Set(buys.map(({ kiosk, call }) => `${kiosk} ${call.requestId} ${call.items[0]?.n}`));
+  const offline = new Map<string, ModelSale>();
+  for (const sale of model.sales.values()) {
+    const key = `${sale.kiosk} ${sale.requestId} ${sale.tickets.length}`;
+    if (!requested.has(key)) findings.add('phantom', `nobody requested sale ${sale.id}`, sale);
+    if (!sale.offline) continue;
+    if (offline.has(key)) findings.add('sold-offline-twice', `kiosk ${sale.kiosk} sold ${sale.requestId} twice`, offline.get(key), sale);
+    offline.set(key, sale);
   }
 }
 
-/** A repeated request is the same claim. @returns the number of originals */
-function checkPrints(prints: readonly PrintAttempt[], book: Book, findings: Found): number {
+/** Checks that no ticket has two originals, counting the retries of a claim as one. Returns the number of originals. */
+function checkPrints(prints: readonly PrintAttempt[], model: Model, findings: Findings<ReserveCode>): number {
   const originals = new Map<number, PrintAttempt>();
   for (const attempt of prints) {
     const { call, outcome } = attempt;
     if (outcome.kind !== 'ok') continue;
-    if (book.replaced.has(call.sale)) findings.add('wrong-replacement', `sale ${call.sale} is both printed and replaced`, attempt);
+    if (model.sales.get(call.sale)?.status === 'cancelled')
+      findings.add('printed-and-replaced', `sale ${call.sale} is both printed and replaced`, attempt);
     for (const { number } of call.tickets.filter((_, place) => outcome.answer.copies[place] === 0)) {
       const first = originals.get(number) ?? attempt;
       if (first.call.requestId !== call.requestId) findings.add('two-originals', `ticket ${number} has two originals`, first, attempt);
@@ -98,33 +126,13 @@ function checkPrints(prints: readonly PrintAttempt[], book: Book, findings: Foun
   return originals.size;
 }
 
-function checkShows(shows: readonly ShowAttempt[], book: Book, { event, capacity }: Stock, findings: Found): void {
-  const hashes = new Map<Slot, string>();
-  for (const { kiosk, outcome } of shows) {
-    if (outcome.kind !== 'ok') continue;
-    const { applied, hash, events } = outcome.answer;
-    if ((hashes.get(applied) ?? hash) !== hash) findings.add('state-diverged', `kiosk ${kiosk} has another hash after slot ${applied}`);
-    hashes.set(applied, hash);
-    // An election may add slots after the logs were read.
-    const counts = book.countsAfter.get(Math.min(applied, book.countsAfter.size));
-    const shown = events.find(({ id }) => id === event);
-    if (
-      shown === undefined ||
-      shown.sold !== counts?.sold ||
-      (shown.lent ?? 0) !== counts.lent ||
-      shown.sold + shown.remaining !== capacity
-    )
-      findings.add('show-sum', `the counts of kiosk ${kiosk} after slot ${applied} are not those of the log`, shown, counts);
-  }
-}
-
-/** Every kiosk sold in each of its cuts. @returns the times in ms from a cut to the first sale */
-function checkCuts(history: readonly HistoryLine[], findings: Found): readonly number[] {
+/** Checks that every kiosk sold each time it was cut off. Returns the times in ms from each cut to the first sale. */
+function checkCuts(history: readonly HistoryLine[], findings: Findings<ReserveCode>): readonly number[] {
   const cuts = history.filter((line) => line.type === 'isolation');
   return cuts.flatMap(({ kiosks, start, end }) =>
     kiosks.map((kiosk) => {
       const first = Math.min(end, ...soldOffline(history, kiosk, start));
-      if (first === end) findings.add('idle-alone', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
+      if (first === end) findings.add('idle-offline', `kiosk ${kiosk} sold nothing while it was cut off`, { start, end });
       return first - start;
     }),
   );

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
+import { listTickets } from '../../../main/tickets/testing/model';
 import type { KioskId } from '../../../shared/ballot';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import { type Attempt, type BuyAttempt, type CommandCall, isSettled } from '../history';
@@ -78,8 +79,7 @@ export class Client {
   }
 
   private printCall({ sale, items }: BuyResponse): CommandCall {
-    const tickets = items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
-    return { op: 'print', requestId: this.newId(), sale, tickets };
+    return { op: 'print', requestId: this.newId(), sale, tickets: listTickets(items) };
   }
 
   private newId(): string {

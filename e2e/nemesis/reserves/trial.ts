@@ -2,10 +2,10 @@ import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
 import { aftermathOf } from '../aftermath';
+import { formatViolations } from '../findings';
 import type { ShowAttempt } from '../history';
 import { drawPlan, type Means, type PlannedFault, plannedWords } from '../plan';
-import { now } from '../recorder';
-import { violationLines } from '../report';
+import { now } from '../requester';
 import { type Stage, type Trial, until } from '../trial';
 import { check, soldOffline } from './checker';
 import { Client, RESERVED } from './clients';
@@ -66,8 +66,8 @@ export function reservesTrial(random: Random, kiosks: readonly KioskId[], means:
       const aftermath = await aftermathOf(stage);
       if (!aftermath.ok) return { problems: [aftermath.why], figures: null };
       await showAll(stage);
-      const { violations, figures } = check(stage.history, aftermath.dumps, RESERVED);
-      return { problems: violationLines(violations), figures };
+      const { violations, figures } = check(stage.history, aftermath.dumps, (await stage.kiosks.site.readSite()).events);
+      return { problems: formatViolations(violations), figures };
     },
   };
 }
@@ -160,7 +160,7 @@ function stocked(stage: Stage, kiosks: readonly KioskId[], n: number): Promise<v
 async function showAll(stage: Stage): Promise<number> {
   let left = 0;
   await until(stage, 'all kiosks show the same slot', async () => {
-    const asked = stage.kiosks.all.map((kiosk) => stage.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0, { last: 1 }));
+    const asked = stage.kiosks.all.map((kiosk) => stage.requester.ask(`site-${kiosk}`, kiosk, { op: 'show' }, 0));
     const shown = ((await Promise.all(asked)) as ShowAttempt[]).map(({ outcome }) => (outcome.kind === 'ok' ? outcome.answer : null));
     left = shown[0]?.events.find(({ id }) => id === RESERVED.event)?.remaining ?? 0;
     return shown.every((state) => state?.confirmed && state.applied === shown[0]?.applied);

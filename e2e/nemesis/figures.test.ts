@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { hasMajoritySold } from './figures';
 import type { HistoryLine } from './history';
-import { hasMajoritySold } from './progress';
 
 function buy(requestId: string, kiosk: number, start: number, kind = 'ok'): HistoryLine {
   return { type: 'attempt', kiosk, start, call: { op: 'buy', requestId }, outcome: { kind } } as HistoryLine;

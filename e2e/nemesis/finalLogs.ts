@@ -1,0 +1,80 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { KioskId } from '../../shared/ballot';
+import type { StatusResponse } from '../../shared/commands/status';
+import { ENDLESS } from './clients';
+import type { Dump, LogEntryView } from './logs';
+import { now } from './requester';
+import { type TestSite, until } from './scenario';
+
+/** How long the site may take to agree and sell after the faults, including a restart of all kiosks. */
+const AGREE_MS = 90_000;
+/** How long a kiosk may take to fetch the history below a snapshot that it installed. */
+const HISTORY_MS = 60_000;
+const POLL_MS = 150;
+/** All kiosks are running, so a busy machine may delay each response. */
+const STATUS_MS = 3_000;
+const BUY_MS = 5_000;
+
+/**
+ * Reads all logs, restarts all kiosks at once, waits until they agree and sell, and reads all logs again. Call it after all faults are undone.
+ * @throws Error if the site does not recover in time
+ */
+export async function collectFinalLogs(site: TestSite): Promise<readonly Dump[]> {
+  const before = await readLogs(site, 1, []);
+  await site.kiosks.killAll();
+  await site.kiosks.startAll();
+  return [...before, ...(await readLogs(site, 2, await waitUntilSelling(site)))];
+}
+
+/**
+ * Waits until every member can sell and all have applied the same slots. Returns the members.
+ * @throws Error if that takes too long
+ */
+export async function waitUntilSelling(site: TestSite): Promise<readonly KioskId[]> {
+  let members: readonly KioskId[] = [];
+  const isSelling = async () => {
+    members = findAgreedMembers(await site.operator.statuses(STATUS_MS));
+    if (members.length === 0 || !(await sellEverywhere(site, members))) return false;
+    const statuses = await site.operator.statuses(STATUS_MS);
+    const slots = new Set(statuses.filter(({ kiosk }) => members.includes(kiosk)).map(({ applied }) => applied));
+    return findAgreedMembers(statuses).join() === members.join() && slots.size === 1;
+  };
+  await until(site, 'the kiosks agree and sell', isSelling, AGREE_MS);
+  return members;
+}
+
+/** Returns the leader's list of members if all of them are healthy and have the same list, and otherwise an empty list. */
+function findAgreedMembers(statuses: readonly StatusResponse[]): readonly KioskId[] {
+  const members = [...(statuses.find(({ role }) => role === 'leader')?.members ?? [])].sort();
+  const agrees = (status: StatusResponse) =>
+    status.majority && status.problem === null && [...status.members].sort().join() === members.join();
+  return members.every((member) => statuses.some((status) => status.kiosk === member && agrees(status))) ? members : [];
+}
+
+async function sellEverywhere({ requester }: TestSite, members: readonly KioskId[]): Promise<boolean> {
+  const items = [{ event: ENDLESS.event, category: ENDLESS.category, n: 1 }];
+  const attempts = await Promise.all(
+    members.map((kiosk) => requester.ask(`site-${kiosk}`, kiosk, { op: 'buy', requestId: `site-${kiosk}:${now()}`, items }, BUY_MS)),
+  );
+  return attempts.every(({ outcome }) => outcome.kind === 'ok');
+}
+
+/** Reads the log of every kiosk that can show it from slot 1 on. The kiosks in `required` must do so within a time limit. */
+async function readLogs(site: TestSite, sequence: number, required: readonly KioskId[]): Promise<readonly Dump[]> {
+  const deadline = now() + HISTORY_MS;
+  const read = async (kiosk: KioskId): Promise<Dump[]> => {
+    const complete = required.includes(kiosk);
+    const entries: LogEntryView[] = [];
+    for (let from: number | undefined = 1; from !== undefined; ) {
+      const response = await site.connections.ask(kiosk, { op: 'show', from });
+      if (response.ok && response.op === 'show' && response.firstSlot <= 1) {
+        entries.push(...response.log);
+        from = response.nextSlot;
+      } else if (!complete) return [];
+      else if (now() < deadline) return pause(POLL_MS).then(() => read(kiosk));
+      else throw new Error(`kiosk ${kiosk} did not show its whole log within ${HISTORY_MS} ms`);
+    }
+    return [{ kiosk, sequence, complete, entries }];
+  };
+  return (await Promise.all(site.kiosks.all.map(read))).flat();
+}

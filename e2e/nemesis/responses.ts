@@ -1,0 +1,109 @@
+import { type Expected, fingerprint, listTickets, matches, type Position } from '../../main/tickets/testing/model';
+import type { RequestId } from '../../shared/domain/ids';
+import type { SoldItem } from '../../shared/domain/sales';
+import type { Findings } from './findings';
+import { type Attempt, type CommandAttempt, isSettled, type ShowAttempt } from './history';
+import { type LogEntryView, signature } from './logs';
+import type { Read, Span, Write } from './order';
+import { type Replay, toCommand } from './replay';
+
+export type AttemptsById = ReadonlyMap<RequestId, readonly CommandAttempt[]>;
+
+/** More than the number of commands in any slot. */
+const SLOT_SIZE = 10_000;
+
+/** Turns a position in the log into one number that sorts in the same order. */
+function toNumber({ slot, index }: Position): number {
+  return slot * SLOT_SIZE + index;
+}
+
+/** Returns a write for each command that took effect. It did so after it was first sent, and before it was first answered. */
+export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
+  return replay.executed.map(({ command, position }) => {
+    const attempts = attemptsById.get(command.requestId)!;
+    const same = attempts.filter(({ call, kiosk }) => fingerprint(toCommand(call, kiosk)) === fingerprint(command));
+    const first = same.sort((a, b) => a.start - b.start)[0]!;
+    const end = Math.min(...attempts.filter((attempt) => isFromLog(attempt, attemptsById, replay)).map((attempt) => attempt.end));
+    return { position: toNumber(position), start: first.start, end, about: first };
+  });
+}
+
+/**
+ * Compares the responses to commands with the model, and returns each as a read of its request's result. Such a read is true from the
+ * position where the request got that result until the result changed, for example because the sale was cancelled.
+ */
+export function checkResponses(attemptsById: AttemptsById, replay: Replay, findings: Findings): Read<Attempt>[] {
+  return [...attemptsById.values()].flat().flatMap((attempt) => {
+    if (!isFromLog(attempt, attemptsById, replay)) return [];
+    const { call, kiosk, start, end, outcome } = attempt;
+    const versions = replay.model.resultsOf(toCommand(call, kiosk));
+    const index = versions.findIndex(({ result }) => hasResult(attempt, result));
+    if (index >= 0) {
+      const next = versions[index + 1];
+      const span: Span = [toNumber(versions[index]!), next === undefined ? Infinity : toNumber(next) - 1];
+      return [{ spans: [span], start, end, mayBeOld: false, about: attempt }];
+    }
+    // A membership change that has no effect may be answered without a log entry.
+    const needsEntry = call.op !== 'change' || (outcome.kind === 'ok' && 'inForce' in outcome.answer);
+    const what = `${call.op} ${call.requestId} at kiosk ${kiosk}`;
+    if (versions.length > 0) findings.add('wrong-response', `${what} got a result that it never had in the log`, attempt, ...versions);
+    else if (needsEntry) findings.add('lost-ack', `${what} got a final response, but is not in the log`, attempt);
+    return [];
+  });
+}
+
+function hasResult({ call, outcome }: CommandAttempt, result: Expected): boolean {
+  if (outcome.kind !== 'ok') return matches({ ok: false, ...outcome }, result);
+  const tickets = result.items && listTickets(result.items as SoldItem[]).map(({ number }) => number);
+  return matches(outcome.answer, { ...result, requestId: call.requestId, tickets });
+}
+
+/**
+ * Reports whether an attempt got a final response that the log must confirm. The exception is that a kiosk refuses to print a sale, without
+ * asking the log, while it is cancelling that sale. It may do so until it knows the result of the cancellation, unless it already knows
+ * that the print claim succeeded.
+ */
+function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model }: Replay): boolean {
+  const { call, kiosk, start, end, outcome } = attempt;
+  if (call.op !== 'print' || outcome.kind !== 'refused' || outcome.reason !== 'cancelled') return isSettled(attempt);
+  const target = model.sales.get(call.sale)?.requestId;
+  const endedHereBefore = (other: CommandAttempt) => other.kiosk === kiosk && other.end < start;
+  if (attemptsById.get(call.requestId)!.some((other) => endedHereBefore(other) && other.outcome.kind === 'ok')) return true;
+  return ![...attemptsById.values()].some((attempts) => {
+    const cancels = attempts.filter((other) => other.kiosk === kiosk && other.call.op === 'cancel' && other.call.target === target);
+    const hasBegun = cancels.some((other) => other.start < end && other.outcome.kind !== 'not-sent');
+    return hasBegun && !cancels.some((other) => endedHereBefore(other) && isSettled(other));
+  });
+}
+
+/**
+ * Checks the responses to `show`: the state must be the model's state after the same slot, and the entries must be those of the log.
+ * Returns each response as a read.
+ */
+export function checkShows(
+  shows: readonly ShowAttempt[],
+  entries: readonly LogEntryView[],
+  { countsAfter }: Replay,
+  findings: Pick<Findings, 'add'>,
+): Read<Attempt>[] {
+  const firstAt = new Map<number, { readonly hash: string; readonly show: ShowAttempt }>();
+  return shows.flatMap((show) => {
+    if (show.outcome.kind !== 'ok') return [];
+    const { applied, hash, events, log, confirmed } = show.outcome.answer;
+    const first = firstAt.get(applied) ?? { hash, show };
+    firstAt.set(applied, first);
+    if (first.hash !== hash)
+      findings.add('state-diverged', `kiosks ${first.show.kiosk} and ${show.kiosk} differ after slot ${applied}`, first.show, show);
+    // An election may add slots after the logs were read. Before slot 1, a kiosk knows no events.
+    const counts = applied === 0 ? [] : countsAfter[Math.min(applied, entries.length)]!;
+    for (const expected of counts.map((count) => ({ ...count, remaining: count.capacity - count.sold })))
+      if (!events.some((event) => matches(event, expected)))
+        findings.add('wrong-counts', `kiosk ${show.kiosk} should show ${JSON.stringify(expected)} after slot ${applied}`, show);
+    for (const entry of log)
+      if (signature(entry) !== signature(entries[entry.slot - 1] ?? entry))
+        findings.add('log-diverged', `kiosk ${show.kiosk} showed another entry in slot ${entry.slot}`, entry, entries[entry.slot - 1]);
+    const position = toNumber({ slot: applied, index: SLOT_SIZE - 1 });
+    const spans: Span[] = applied > entries.length ? [] : [[position, position]];
+    return [{ spans, start: show.start, end: show.end, mayBeOld: !confirmed, about: show }];
+  });
+}

@@ -1,0 +1,48 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Connections } from '../harness/connections';
+import type { HistoryLine } from './history';
+import type { Kiosks } from './kiosks';
+import type { Nemesis } from './nemesis';
+import type { Operator } from './operator';
+import { now, type Requester } from './requester';
+
+const WAIT_MS = 60_000;
+const POLL_MS = 100;
+
+/** A running site, with everything that a scenario needs to send it requests and inject faults. */
+export interface TestSite {
+  readonly kiosks: Kiosks;
+  readonly operator: Operator;
+  readonly requester: Requester;
+  readonly connections: Connections;
+  readonly nemesis: Nemesis;
+  /** The history so far. It grows during the run. */
+  readonly history: readonly HistoryLine[];
+}
+
+export interface ScenarioResult {
+  readonly problems: readonly string[];
+  /** Statistics about the run, or null if it ended before its check. */
+  readonly figures: Readonly<Record<string, number>> | null;
+}
+
+/** The clients, faults and checks of one kind of run. */
+export interface Scenario {
+  /** The lines of plan.txt. */
+  readonly plan: readonly string[];
+  /** @throws Error if the site stops making progress */
+  run(site: TestSite): Promise<ScenarioResult>;
+}
+
+/**
+ * Waits until a condition holds.
+ * @throws Error with `what` and the state of each kiosk, if it does not hold in time
+ */
+export async function until(site: TestSite, what: string, holds: () => boolean | Promise<boolean>, withinMs = WAIT_MS): Promise<void> {
+  const deadline = now() + withinMs;
+  while (!(await holds())) {
+    if (now() > deadline)
+      throw new Error(`timeout after ${withinMs} ms of waiting until ${what}: ${JSON.stringify(await site.operator.statuses())}`);
+    await pause(POLL_MS);
+  }
+}

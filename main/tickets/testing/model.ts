@@ -1,0 +1,582 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Command } from '../../../shared/commands';
+import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
+import type { Report } from '../../../shared/commands/settle';
+import { UNDO_MS } from '../../../shared/constants';
+import type { Paid, Payment } from '../../../shared/domain/payment';
+import type { Numbers, ReserveSale } from '../../../shared/domain/reserves';
+import type { SoldItem } from '../../../shared/domain/sales';
+import type { EventSpec } from '../../../shared/domain/site';
+import { canonicalJson } from '../../hash';
+import { commandsIn, type Value } from '../../log/values';
+import { demand } from '../../simulator/violation';
+import { ModelEvent } from './modelEvent';
+
+type CommandOf<Op extends Command['op']> = Extract<Command, { op: Op }>;
+
+/** The fields that a result must have. The real result has more, such as the text of a refusal. */
+export type Expected = ({ readonly ok: true } | { readonly ok: false; readonly reason: AppliedReason }) & Readonly<Record<string, unknown>>;
+
+/** Where a command is in the log: its slot, and its index in the batch, counting from 1. */
+export interface Position {
+  readonly slot: number;
+  readonly index: number;
+}
+
+/** The result that a request has from a position in the log onwards. */
+export interface ResultVersion extends Position {
+  readonly result: Expected;
+}
+
+interface Ticket {
+  readonly event: string;
+  readonly category: string;
+  readonly number: number;
+  /** In cents. */
+  readonly price: number;
+  /** The index of its item in the sale. */
+  readonly item: number;
+  claims: number;
+  returned: boolean;
+}
+
+export interface ModelSale {
+  readonly id: string;
+  readonly requestId: string;
+  readonly kiosk: number;
+  readonly offline: boolean;
+  readonly tickets: readonly Ticket[];
+  readonly shift: number | null;
+  status: 'live' | 'cancelled' | 'void';
+  payment: Paid;
+  readonly receipt: { claims: number };
+  /** The result of its request: first the original one, then one for each later change to the sale. */
+  readonly results: ResultVersion[];
+}
+
+interface Request {
+  /** Null if the request was cancelled before it arrived. */
+  readonly fingerprint: string | null;
+  readonly results: readonly ResultVersion[];
+  readonly sale?: ModelSale;
+}
+
+/**
+ * The reference model of the box office. It predicts the result of every command in a log, and shares no logic with the real state
+ * machine. The property tests, the simulator and the nemesis all compare the product with it.
+ *
+ * The size of a reserve is policy, so the model does not predict which numbers are lent and freed. It takes them from the real result, and
+ * checks that each number is in one place at a time. It does not model the expiry of old requests, ticket secrets, the dates of events or
+ * the limits on table sizes.
+ */
+export class Model {
+  readonly events = new Map<string, ModelEvent>();
+  readonly sales = new Map<string, ModelSale>();
+  private readonly requests = new Map<string, Request>();
+  /** The last admission with each ticket, by "sale event number". */
+  private readonly admissions = new Map<string, { event: string; inside: boolean; isReentry: boolean; clerk: string; at: number }>();
+  private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
+  private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
+  private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
+  /** The smallest coin, in cents. */
+  private coin = 1;
+  /** The log's time, in ms since 1970. */
+  private now = 0;
+  private position: Position = { slot: 0, index: 0 };
+
+  constructor(events: readonly EventSpec[] = []) {
+    for (const event of events) this.events.set(event.id, new ModelEvent(event));
+  }
+
+  /**
+   * Applies the next log entry, and compares the product's results with the predicted ones.
+   * @throws Violation at the first difference
+   */
+  check(slot: number, value: Value, results: readonly CommandResult[]): void {
+    if (value.kind === 'founding') {
+      this.coin = value.locality.currency === 'CHF' ? 5 : 1;
+      for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
+    }
+    if (value.kind === 'batch' || value.kind === 'recovery') {
+      this.now = Math.max(this.now, value.at);
+      for (const event of this.events.values()) {
+        event.advance(this.now);
+        if (value.kind === 'recovery') event.sellsDownward = !event.sellsDownward;
+      }
+    }
+    for (const [index, command] of commandsIn(value).entries()) {
+      const actual = results[index]!;
+      // Paxos decides whether a configuration entry takes effect.
+      const outcome = value.kind === 'configuration' && { outcome: actual.ok ? 'done' : 'change_pending' };
+      const expected = this.execute({ ...command, ...outcome } as Command, { slot, index: index + 1 }, actual);
+      if (matches(actual, expected)) continue;
+      const verdict = expected.duplicate ? 'be a duplicate' : expected.ok ? 'succeed' : `be refused as ${expected.reason}`;
+      const details = `expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`;
+      demand(false, 'model', `${command.op} should ${verdict} (${command.requestId} in slot ${slot}): ${details}`);
+    }
+  }
+
+  /**
+   * Applies one command, and returns the result that it must have.
+   * @param actual the product's result, which is only read for the commands that manage reserves
+   * @throws Violation if such a command lends, sells or frees a number that it doesn't have
+   */
+  execute(command: Command, position: Position, actual: CommandResult): Expected {
+    this.position = position;
+    // These two are idempotent, so their request ids are not recorded.
+    if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
+    const known = this.resultsOf(command).at(-1);
+    if (known !== undefined) return { ...known.result, duplicate: true };
+    const result = this.run(command, actual);
+    if (result.reason !== 'lent' && !this.requests.has(command.requestId))
+      this.requests.set(command.requestId, { fingerprint: fingerprint(command), results: [{ ...position, result }] });
+    return { ...result, duplicate: undefined };
+  }
+
+  /** Returns every result that a client may have been given for this command so far, oldest first. It is empty for a new request. */
+  resultsOf(command: Command): readonly ResultVersion[] {
+    const request = this.requests.get(command.requestId);
+    if (request === undefined) return [];
+    if (request.fingerprint === fingerprint(command)) return request.results;
+    const reason = request.fingerprint !== null ? 'id_reused' : command.op === 'change' ? 'withdrawn' : 'cancelled';
+    return [{ ...request.results[0]!, result: refuse(reason) }];
+  }
+
+  /** Counts the numbers of an event that are in open reserves, leaving out the reserves in `without`. */
+  countLent(event: ModelEvent, without: readonly string[] = []): number {
+    return [...event.lent.values()].filter((id) => this.reserves.get(id)!.open && !without.includes(id)).length;
+  }
+
+  private run(command: Command, actual: CommandResult): Expected {
+    switch (command.op) {
+      case 'buy':
+        return this.buy(command);
+      case 'hold':
+        return this.hold(command);
+      case 'cancel':
+        return this.cancel(command);
+      case 'void':
+        return this.refund(command);
+      case 'payment':
+        return this.correctPayment(command);
+      case 'print':
+      case 'confirm':
+        return this.print(command);
+      case 'admit':
+        return this.admit(command);
+      case 'event':
+        return this.manageEvent(command);
+      case 'clerk':
+        return this.manageClerk(command);
+      case 'shift':
+        return this.manageShift(command);
+      case 'change':
+        return command.outcome === 'done' || command.outcome === 'already' ? { ok: true } : refuse(command.outcome ?? 'not_allowed');
+      case 'lend':
+      case 'settle':
+      case 'import':
+      case 'write-off':
+        return this.followReserve(command, actual);
+    }
+  }
+
+  private buy(command: CommandOf<'buy'>): Expected {
+    const { requestId, kiosk, items, hold: holdId = '', shift = null, without } = command;
+    const wanted = new Map<ModelEvent, number>();
+    for (const item of items) {
+      const event = this.events.get(item.event);
+      if (event === undefined) return refuse('unknown_event');
+      if (event.status !== 'open') return refuse('closed');
+      if (!event.categories.has(item.category)) return refuse('unknown_category');
+      wanted.set(event, (wanted.get(event) ?? 0) + item.n);
+    }
+    if (holdId !== '' && ![...wanted.keys()].some(({ holds }) => holds.has(holdId))) return refuse('unknown_hold');
+    const available = (event: ModelEvent) => event.available(event.holds.get(holdId)?.n);
+    for (const [event, n] of wanted) {
+      const remaining = available(event) + this.countLent(event, without);
+      if (n > remaining) return { ...refuseShortage(remaining), remaining };
+    }
+    for (const item of items) {
+      const { quota, sold } = this.category(item);
+      const n = sum(items, (other) => (this.category(other) === this.category(item) ? other.n : 0));
+      if (n > quota - sold) return refuseShortage(quota - sold);
+    }
+    const total = sum(items, (item) => item.n * this.category(item).price);
+    if ((command.expects ?? total) !== total) return refuse('price_changed');
+    const payment = this.pay(command.payment, total);
+    if (payment === null) return refuse('not_paid');
+    if (shift !== null && !this.shifts.get(shift)?.open) return refuse('no_shift');
+    if ([...wanted].some(([event, n]) => n > available(event))) return refuse('lent');
+
+    for (const [{ holds }, n] of wanted) {
+      const hold = holds.get(holdId);
+      if (hold !== undefined && hold.n > n) hold.n -= n;
+      else holds.delete(holdId);
+    }
+    const id = this.newId();
+    const sold = items.map((item) => ({ ...item, price: this.category(item).price, tickets: this.event(item).sell(item.n, id) }));
+    const sale = this.addSale({ id, requestId, kiosk, offline: false, shift, payment }, sold, this.remaining(this.event(items[0]!)));
+    this.requests.set(requestId, { fingerprint: fingerprint(command), results: sale.results, sale });
+    return sale.results[0]!.result;
+  }
+
+  private addSale(
+    fields: Omit<ModelSale, 'tickets' | 'status' | 'receipt' | 'results'>,
+    items: ReserveSale['items'],
+    remaining: number,
+  ): ModelSale {
+    const { id, payment, shift } = fields;
+    const tickets = items.flatMap(({ event, category, price, tickets: numbers }, item) =>
+      numbers.map((number) => ({ event, category, number, price, item, claims: 0, returned: false })),
+    );
+    for (const ticket of tickets) this.category(ticket).sold += 1;
+    const total = totalPrice(tickets);
+    this.addCash(shift, this.cashPart(payment, total));
+    const result = this.succeed({ sale: id, items: toItems(tickets), total, payment, shift, remaining, voided: undefined });
+    const sale: ModelSale = { ...fields, tickets, status: 'live', receipt: { claims: 0 }, results: [{ ...this.position, result }] };
+    this.sales.set(id, sale);
+    return sale;
+  }
+
+  private hold({ action, without }: CommandOf<'hold'>): Expected {
+    if (action.kind === 'release') {
+      const event = [...this.events.values()].find(({ holds }) => holds.has(action.hold));
+      if (event === undefined) return refuse('unknown_hold');
+      const { n } = event.holds.get(action.hold)!;
+      event.holds.delete(action.hold);
+      return this.succeed({ hold: action.hold, n, remaining: this.remaining(event) });
+    }
+    const event = this.events.get(action.event);
+    if (event === undefined) return refuse('unknown_event');
+    if (event.status !== 'open') return refuse('closed');
+    const remaining = event.available() + this.countLent(event, without);
+    if (action.n > remaining) return { ...refuseShortage(remaining), remaining };
+    const until = Date.parse(action.until);
+    if (until <= this.now || until > event.salesEnd) return refuse('too_late');
+    if (action.n > event.available()) return refuse('lent');
+    event.holds.set(this.newId(), { n: action.n, until });
+    return this.succeed({ hold: this.newId(), n: action.n, until: action.until, remaining: this.remaining(event) });
+  }
+
+  private cancel({ requestId, target }: Pick<CommandOf<'cancel'>, 'requestId' | 'target'>): Expected {
+    if (target === requestId) return refuse('not_allowed');
+    const request = this.requests.get(target) ?? { fingerprint: null, results: [{ ...this.position, result: refuse('cancelled') }] };
+    this.requests.set(target, request);
+    const { sale, results } = request;
+    if (!results.at(-1)!.result.ok) return this.succeed({ target, sale: null, items: [] });
+    if (sale === undefined) return refuse('not_allowed');
+    const { id, tickets, receipt, shift, payment } = sale;
+    if (tickets.some(({ returned }) => returned)) return refuse('already_void');
+    if (receipt.claims > 0 || tickets.some((ticket) => ticket.claims > 0 || this.isUsed(id, ticket))) return refuse('printed');
+    if (!this.addCash(shift, -this.cashPart(payment, totalPrice(tickets)))) return refuse('not_allowed');
+    this.takeBack(sale, tickets);
+    sale.status = 'cancelled';
+    sale.results.push({ ...this.position, result: refuse('cancelled') });
+    return this.succeed({ target, sale: id, items: toItems(tickets) });
+  }
+
+  private refund({ sale: id, tickets: named, manager, shift }: CommandOf<'void'>): Expected {
+    const sale = this.sales.get(id);
+    if (sale?.status !== 'live') return refuseNotLive(sale);
+    if (named?.some((ticket) => findTicket(sale, ticket) === undefined)) return refuse('unknown_sale');
+    const valid = sale.tickets.filter(({ returned }) => !returned);
+    const tickets = named === undefined ? valid : sale.tickets.filter((ticket) => named.some((one) => findTicket(sale, one) === ticket));
+    if (tickets.some(({ returned }) => returned)) return refuse('already_void');
+    const used = tickets.filter((ticket) => this.isUsed(id, ticket));
+    if (used.length > 0 && !manager) return refuse('already_used');
+    if (shift !== undefined && !this.shifts.get(shift)?.open) return refuse('no_shift');
+    // The card part of a split payment is refunded first.
+    const total = totalPrice(tickets);
+    const cash = this.cashPart(sale.payment, totalPrice(valid)) - this.cashPart(sale.payment, totalPrice(valid) - total);
+    if (!this.addCash(shift, -cash)) return refuse('not_allowed');
+    this.takeBack(sale, tickets);
+    if (tickets.length === valid.length) {
+      sale.status = 'void';
+      this.updateResult(sale, { voided: true });
+    }
+    return this.succeed({ sale: id, items: toItems(tickets), used: toItems(used), total, refund: { cash } });
+  }
+
+  /** Invalidates tickets and frees their numbers. The number of a used ticket is not sold again. */
+  private takeBack(sale: ModelSale, tickets: readonly Ticket[]): void {
+    for (const ticket of tickets) {
+      ticket.returned = true;
+      if (this.isUsed(sale.id, ticket)) continue;
+      this.event(ticket).free(ticket.number);
+      this.category(ticket).sold -= 1;
+    }
+  }
+
+  private correctPayment(command: CommandOf<'payment'>): Expected {
+    const sale = this.sales.get(command.sale);
+    if (sale?.status !== 'live') return refuseNotLive(sale);
+    if (sale.tickets.some(({ returned }) => returned)) return refuse('already_void');
+    if (this.shifts.get(sale.shift)?.open === false) return refuse('no_shift');
+    const total = totalPrice(sale.tickets);
+    const payment = this.pay(command.payment, total);
+    if (payment === null) return refuse('not_paid');
+    if (!this.addCash(sale.shift, this.cashPart(payment, total) - this.cashPart(sale.payment, total))) return refuse('not_allowed');
+    sale.payment = payment;
+    this.updateResult(sale, { payment });
+    return this.succeed({ sale: sale.id, total, payment });
+  }
+
+  private print(command: CommandOf<'print' | 'confirm'>): Expected {
+    const sale = this.sales.get(command.sale);
+    // A receipt can still be printed after a refund.
+    if (sale === undefined || (command.op === 'print' && !command.receipt && sale.status !== 'live')) return refuseNotLive(sale);
+    const tickets = command.tickets.flatMap((ticket) => findTicket(sale, ticket) ?? []);
+    if (tickets.length < command.tickets.length) return refuse('unknown_sale');
+    const pages = command.receipt ? [sale.receipt] : tickets;
+    if (command.op === 'print') {
+      if (tickets.some(({ returned }) => returned)) return refuse('already_void');
+      // Copy 0 is the original.
+      return this.succeed({ sale: sale.id, copies: pages.map((page) => page.claims++) });
+    }
+    if (tickets.some(({ claims }) => claims === 0)) return refuse('not_allowed');
+    // If the newest copy of a page never came out of the printer, its claim is released.
+    for (const [index, page] of pages.entries()) if (command.missing?.[index] === page.claims - 1) page.claims -= 1;
+    return this.succeed({ sale: sale.id });
+  }
+
+  private admit(command: CommandOf<'admit'>): Expected {
+    const { action, sale: id, event, number, gate, clerk, manager } = command;
+    const sale = this.sales.get(id);
+    const ticket = sale && findTicket(sale, command);
+    // A ticket that was sold offline is valid before its sale is reported.
+    const isUnreported = sale === undefined && this.events.get(event)?.lent.has(number) === true;
+    if (ticket === undefined && !isUnreported) return refuse('unknown_sale');
+    const { status, reentry } = this.event(command);
+    const key = `${id} ${event} ${number}`;
+    const last = this.admissions.get(key);
+    if (action !== 'out' && ticket?.returned) return refuseNotLive(sale);
+    if (action === 'in') {
+      if (status === 'cancelled') return refuse('cancelled');
+      if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
+      if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
+      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, clerk, at: this.now });
+    } else {
+      if (action === 'out' && !reentry) return refuse('not_allowed');
+      if (!last?.inside) return refuse('not_inside');
+      if (action === 'undo' && !manager && (this.now - last.at > UNDO_MS || last.clerk !== clerk)) return refuse('too_late');
+      if (action === 'out' || last.isReentry) last.inside = false;
+      else this.admissions.delete(key);
+    }
+    const inside = [...this.admissions.values()].filter((other) => other.event === event && other.inside).length;
+    return this.succeed({ action, sale: id, event, number, inside, unreported: isUnreported || undefined });
+  }
+
+  private manageEvent({ action }: CommandOf<'event'>): Expected {
+    if (action.kind === 'create') {
+      if (this.events.has(action.event.id)) return refuse('not_allowed');
+      this.events.set(action.event.id, new ModelEvent(action.event));
+      return this.succeed({ event: action.event.id });
+    }
+    const event = this.events.get(action.event);
+    const reason = event === undefined ? 'unknown_event' : event.manage(action, this.now);
+    return reason === null ? this.succeed({ event: action.event }) : refuse(reason);
+  }
+
+  /** Adds or changes a clerk. At least one active manager must remain. */
+  private manageClerk({ action }: CommandOf<'clerk'>): Expected {
+    const before = this.clerks.get(action.target);
+    if (action.kind === 'add' && before !== undefined) return refuse('not_allowed');
+    if (action.kind === 'change' && before === undefined) return refuse('unknown_clerk');
+    const after = {
+      isManager: action.permissions?.includes('clerks') ?? before!.isManager,
+      active: action.kind === 'add' || (action.active ?? before!.active),
+    };
+    const others = [...this.clerks.values()].filter((clerk) => clerk !== before);
+    if (![after, ...others].some(({ isManager, active }) => isManager && active)) return refuse('not_allowed');
+    this.clerks.set(action.target, after);
+    return this.succeed({ clerk: action.target });
+  }
+
+  private manageShift({ action, kiosk, clerk }: CommandOf<'shift'>): Expected {
+    const all = [...this.shifts.values()];
+    if (action.kind === 'open') {
+      const owner = `${kiosk} ${clerk}`;
+      if (all.some((shift) => shift.open && shift.owner === owner)) return refuse('not_allowed');
+      this.shifts.set(all.length + 1, { owner, open: true, cash: action.float });
+      return this.succeed({ shift: all.length + 1, expected: action.float });
+    }
+    const shift = this.shifts.get(action.shift);
+    if (!shift?.open) return refuse('no_shift');
+    if (action.kind === 'close') shift.open = false;
+    else if (!this.addCash(action.shift, action.kind === 'in' ? action.cents : -action.cents)) return refuse('not_allowed');
+    const closed = shift.open ? undefined : { z: all.filter(({ open }) => !open).length };
+    return this.succeed({ shift: action.shift, expected: shift.cash, closed });
+  }
+
+  /** Checks what a command did to a reserve, and does the same. */
+  private followReserve(command: CommandOf<'lend' | 'settle' | 'import' | 'write-off'>, actual: CommandResult): Expected {
+    if (!actual.ok) return command.op === 'write-off' ? refuse('not_allowed') : { ok: true };
+    if (actual.op === 'lend' && actual.reserve !== null) {
+      this.reserves.set(actual.reserve, { kiosk: command.kiosk, open: true });
+      for (const { event, number } of listTickets(actual.lent)) {
+        demand(this.event({ event }).isFree(number), 'no ticket twice', `ticket ${event} ${number} is lent, but is not free`);
+        this.event({ event }).lent.set(number, actual.reserve);
+      }
+    }
+    if (command.op === 'settle' && actual.op === 'settle') this.report(command.sales, actual, 0);
+    // An imported ledger may be older than the printing of its tickets, so they count as printed.
+    if (command.op === 'import' && actual.op === 'import') this.report([command.sale], actual, 1);
+    if ('reserve' in command && 'freed' in actual) {
+      for (const ticket of listTickets(actual.freed)) {
+        const isOwn = this.event(ticket).lent.get(ticket.number) === command.reserve;
+        demand(isOwn, 'no ticket twice', `ticket ${ticket.event} ${ticket.number} is freed, but is not in reserve ${command.reserve}`);
+        this.event(ticket).free(ticket.number);
+      }
+      const reserve = this.reserves.get(command.reserve);
+      if (reserve !== undefined && (command.op === 'write-off' || command.last)) reserve.open = false;
+    }
+    return { ok: true };
+  }
+
+  /** Records offline sales, whatever has happened to their events, quotas and shifts since. */
+  private report(submitted: readonly ReserveSale[], { sales, notes }: Report, minClaims: number): void {
+    for (const logged of sales) {
+      const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === logged.sale)!;
+      demand(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
+      for (const ticket of listTickets(items)) {
+        const { lent, sold } = this.event(ticket);
+        const isOwn = this.reserves.get(lent.get(ticket.number) ?? '')?.kiosk === kiosk;
+        demand(isOwn, 'no ticket twice', `sale ${id} has ticket ${ticket.event} ${ticket.number}, which is not lent to kiosk ${kiosk}`);
+        lent.delete(ticket.number);
+        sold.set(ticket.number, id);
+      }
+      // The kiosk may have sent the request before it went offline. If that attempt made a sale, the offline sale can replace it.
+      const earlier = this.requests.get(requestId);
+      const note = notes.find(({ kind, sale }) => kind === 'replaced' && sale === id);
+      if (note?.kind === 'replaced') {
+        const isOwn = earlier?.sale?.id === note.other && earlier.sale.kiosk === kiosk && !earlier.sale.offline;
+        demand(isOwn && this.cancel({ requestId: '', target: requestId }).ok, 'replaced', `sale ${id} must not replace sale ${note.other}`);
+      }
+      const shift = this.shifts.get(rest.shift)?.owner === `${kiosk} ${clerk}` ? rest.shift : null;
+      const sale = this.addSale({ id, requestId, kiosk, offline: true, shift, payment }, items, rest.remaining);
+      demand(matches(logged, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }), 'reported once', `sale ${id} has changed`);
+      for (const [index, ticket] of sale.tickets.entries()) ticket.claims = Math.max(minClaims, marks.claims[index] ?? 0);
+      sale.receipt.claims = marks.receipts;
+      const isIdFree = earlier === undefined || (earlier.fingerprint !== null && !earlier.results[0]!.result.ok);
+      if (isIdFree || note !== undefined)
+        this.requests.set(requestId, { fingerprint: fingerprintItems(toItems(sale.tickets)), results: sale.results, sale });
+    }
+  }
+
+  /** Returns how a total in cents was paid, or null if the payment does not fit it. The default is exact cash. */
+  private pay(payment: Payment | undefined, total: number): Paid | null {
+    const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
+    if (kind === 'free' && total > 0) return null;
+    if (kind === 'card') return { kind, given: total, change: 0, rounding: 0 };
+    if (payment?.kind === 'split')
+      return payment.cash < total && payment.cash % this.coin === 0 ? { kind, given: payment.cash, change: 0, rounding: 0 } : null;
+    const due = this.round(total);
+    const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
+    return given < due ? null : { kind, given, change: given - due, rounding: due - total };
+  }
+
+  /** The cash, in cents, that a drawer keeps of a payment while the sale's valid tickets cost `total`. */
+  private cashPart({ kind, given }: Paid, total: number): number {
+    if (kind === 'card') return 0;
+    return kind === 'split' && given < total ? given : this.round(total);
+  }
+
+  private round(cents: number): number {
+    return Math.round(cents / this.coin) * this.coin;
+  }
+
+  /** Adds cents to the drawer of a shift, if it is open. Returns false, and changes nothing, if the drawer would be overdrawn. */
+  private addCash(id: number | null | undefined, cents: number): boolean {
+    const shift = this.shifts.get(id);
+    if (!shift?.open) return true;
+    if (shift.cash + cents < 0) return false;
+    shift.cash += cents;
+    return true;
+  }
+
+  private updateResult({ results }: ModelSale, fields: object): void {
+    results.push({ ...this.position, result: { ...results.at(-1)!.result, ...fields } });
+  }
+
+  private isUsed(sale: string, { event, number }: Ticket): boolean {
+    return this.admissions.has(`${sale} ${event} ${number}`);
+  }
+
+  private remaining(event: ModelEvent): number {
+    return event.available() + this.countLent(event);
+  }
+
+  private event({ event }: { readonly event: string }): ModelEvent {
+    return this.events.get(event)!;
+  }
+
+  private category(item: { readonly event: string; readonly category: string }) {
+    return this.event(item).categories.get(item.category)!;
+  }
+
+  /** Sales and holds are named after the position of their command. */
+  private newId(): string {
+    return `${this.position.slot}.${this.position.index}`;
+  }
+
+  private succeed(fields: object): Expected {
+    return { ok: true, ...fields, slot: this.position.slot };
+  }
+}
+
+/** Reports whether `actual` has all fields of `expected`, at any depth. Arrays must be equal, and undefined fields must be absent. */
+export function matches(actual: unknown, expected: unknown): boolean {
+  if (typeof expected !== 'object' || expected === null || Array.isArray(expected)) return isDeepStrictEqual(actual, expected);
+  return Object.entries(expected).every(([key, value]) => matches((actual as Record<string, unknown> | undefined)?.[key], value));
+}
+
+/** Returns a text that is equal for two commands if one is a retry of the other. */
+export function fingerprint(command: Command): string {
+  if (command.op === 'buy') return fingerprintItems(command.items);
+  if (command.op === 'hold') return canonicalJson(['hold', { ...command.action, until: undefined }]);
+  if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
+  const fields: Readonly<Record<string, unknown>> = command;
+  const compared = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];
+  return canonicalJson(compared.map((key) => fields[key] ?? null));
+}
+
+/** Lists the tickets of some items one by one. */
+export function listTickets(items: readonly Numbers[]): { event: string; number: number }[] {
+  return items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
+}
+
+function fingerprintItems(items: readonly Omit<SoldItem, 'tickets'>[]): string {
+  return items.map(({ n, event, category }) => `${n} ${event}/${category}`).join(' + ');
+}
+
+function toItems(tickets: readonly Ticket[]): SoldItem[] {
+  return [...new Set(tickets.map(({ item }) => item))].map((index) => {
+    const own = tickets.filter(({ item }) => item === index);
+    return { event: own[0]!.event, category: own[0]!.category, n: own.length, tickets: own.map(({ number }) => number) };
+  });
+}
+
+function findTicket({ tickets }: ModelSale, { event, number }: Pick<Ticket, 'event' | 'number'>): Ticket | undefined {
+  return tickets.find((ticket) => ticket.event === event && ticket.number === number);
+}
+
+function totalPrice(tickets: readonly Ticket[]): number {
+  return sum(tickets, ({ price }) => price);
+}
+
+function sum<T>(list: readonly T[], count: (element: T) => number): number {
+  return list.reduce((total, element) => total + count(element), 0);
+}
+
+function refuse(reason: AppliedReason): Expected {
+  return { ok: false, reason };
+}
+
+function refuseShortage(remaining: number): Expected {
+  return refuse(remaining > 0 ? 'not_enough' : 'sold_out');
+}
+
+/** Refuses a command because its sale does not exist, was cancelled, or was refunded. */
+function refuseNotLive(sale: ModelSale | undefined): Expected {
+  return refuse(sale === undefined ? 'unknown_sale' : sale.status === 'cancelled' ? 'cancelled' : 'already_void');
+}

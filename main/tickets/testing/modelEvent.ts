@@ -1,0 +1,93 @@
+import type { EventAction } from '../../../shared/commands/event';
+import type { AppliedReason } from '../../../shared/commands/results';
+import type { EventSpec } from '../../../shared/domain/site';
+
+interface ModelCategory {
+  /** In cents. */
+  price: number;
+  quota: number;
+  sold: number;
+}
+
+/** One event in the reference model (`model.ts`). Each of its ticket numbers is sold, lent or free. */
+export class ModelEvent {
+  capacity: number;
+  /** The status is `ended` if sales stopped because their time was up. */
+  status: 'open' | 'closed' | 'ended' | 'cancelled' = 'open';
+  /** When sales end, in ms since 1970. */
+  salesEnd: number;
+  reentry: boolean;
+  /** After a recovery, an event sells from the other end of its range of numbers. */
+  sellsDownward = false;
+  readonly categories: ReadonlyMap<string, ModelCategory>;
+  readonly holds = new Map<string, { n: number; readonly until: number }>();
+  /** The sale that has each sold number. */
+  readonly sold = new Map<number, string>();
+  /** The reserve that has each lent number. This includes the numbers that stay held back after their reserve has ended. */
+  readonly lent = new Map<number, string>();
+  /** No number below this one is free. It only speeds up the search. */
+  private lowest = 1;
+
+  constructor({ capacity, categories, reentry = false, salesEnd }: EventSpec) {
+    this.capacity = capacity;
+    this.reentry = reentry;
+    this.salesEnd = salesEnd === undefined ? Infinity : Date.parse(salesEnd);
+    this.categories = new Map(categories.map(({ id, price, quota = Infinity }) => [id, { price, quota, sold: 0 }]));
+  }
+
+  /** The number of tickets that can be sold without recalling a reserve, to a customer who has `ownHold` tickets on hold. */
+  available(ownHold = 0): number {
+    const free = this.capacity - this.sold.size - this.lent.size;
+    const held = [...this.holds.values()].reduce((sum, { n }) => sum + n, 0);
+    return Math.min(free, Math.max(0, free - held) + ownHold);
+  }
+
+  isFree(number: number): boolean {
+    return number >= 1 && number <= this.capacity && !this.sold.has(number) && !this.lent.has(number);
+  }
+
+  /** Sells the next `n` free numbers, and returns them in ascending order. */
+  sell(n: number, sale: string): number[] {
+    while (!this.isFree(this.lowest)) this.lowest += 1;
+    const [first, step] = this.sellsDownward ? [this.capacity, -1] : [this.lowest, 1];
+    const numbers: number[] = [];
+    for (let number = first; numbers.length < n; number += step) if (this.isFree(number)) numbers.push(number);
+    for (const number of numbers) this.sold.set(number, sale);
+    return numbers.sort((a, b) => a - b);
+  }
+
+  free(number: number): void {
+    this.sold.delete(number);
+    this.lent.delete(number);
+    this.lowest = Math.min(this.lowest, number);
+  }
+
+  /** Ends the holds and the sales that are due at `now`, in ms since 1970. */
+  advance(now: number): void {
+    for (const [id, { until }] of this.holds) if (now >= until) this.holds.delete(id);
+    if (this.status === 'open' && now >= this.salesEnd) this.status = 'ended';
+  }
+
+  /** Applies a manager's action. Returns the reason if it is refused, and otherwise null. */
+  manage(action: Exclude<EventAction, { kind: 'create' }>, now: number): AppliedReason | null {
+    if (action.kind === 'change') return this.change(action, now);
+    if (this.status === 'cancelled') return action.kind === 'open' ? 'not_allowed' : null;
+    this.status = ({ open: 'open', close: 'closed', cancel: 'cancelled' } as const)[action.kind];
+    if (action.kind === 'cancel') this.holds.clear();
+    if (action.kind === 'open' && now >= this.salesEnd) this.salesEnd = Infinity;
+    return null;
+  }
+
+  private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedReason | null {
+    const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], salesEnd } = action;
+    if (capacity < Math.max(...this.sold.keys(), ...this.lent.keys(), this.capacity - this.available())) return 'not_allowed';
+    if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
+    this.capacity = capacity;
+    this.reentry = reentry;
+    for (const { category, price } of prices) this.categories.get(category)!.price = price;
+    for (const { category, quota } of quotas) this.categories.get(category)!.quota = quota ?? Infinity;
+    if (salesEnd !== undefined) this.salesEnd = salesEnd === null ? Infinity : Date.parse(salesEnd);
+    if (this.status === 'ended' && now < this.salesEnd) this.status = 'open';
+    return null;
+  }
+}
