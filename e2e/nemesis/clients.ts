@@ -17,23 +17,23 @@ const TIMEOUT_MS = [300, 2_500] as const;
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
 /** What happens to a request with an unknown outcome: it is repeated elsewhere, cancelled or forgotten. */
-const ASKED_AGAIN = 0.65;
+const RETRY_CHANCE = 0.65;
 const GIVEN_UP = 0.2;
 const TICKETS_MAX = 4;
 /** Sales and requests that the clients remember. */
 const REMEMBERED = 300;
 
 /** The memory that all clients share. */
-interface Talk {
+interface SharedMemory {
   readonly sales: BuyResponse[];
   readonly calls: CommandCall[];
 }
 
 /** Clients at all kiosks until the signal is aborted. They buy, cancel, void, claim, repeat requests and read. */
-export async function crowd(kiosks: readonly KioskId[], requester: Requester, random: Random, signal: AbortSignal): Promise<void> {
-  const talk: Talk = { sales: [], calls: [] };
+export async function runClients(kiosks: readonly KioskId[], requester: Requester, random: Random, signal: AbortSignal): Promise<void> {
+  const memory: SharedMemory = { sales: [], calls: [] };
   const clients = kiosks.flatMap((home) =>
-    Array.from({ length: CLIENTS_PER_KIOSK }, (_, index) => new Client(`c${home}-${index + 1}`, home, kiosks, requester, random, talk)),
+    Array.from({ length: CLIENTS_PER_KIOSK }, (_, index) => new Client(`c${home}-${index + 1}`, home, kiosks, requester, random, memory)),
   );
   await Promise.all(clients.map((client) => client.run(signal)));
 }
@@ -47,7 +47,7 @@ class Client {
     private readonly kiosks: readonly KioskId[],
     private readonly requester: Requester,
     private readonly random: Random,
-    private readonly talk: Talk,
+    private readonly memory: SharedMemory,
   ) {}
 
   async run(signal: AbortSignal): Promise<void> {
@@ -58,13 +58,13 @@ class Client {
   }
 
   private async once(): Promise<void> {
-    const { random, talk } = this;
+    const { random, memory } = this;
     if (random.chance(0.2)) {
       await this.requester.ask(this.name, this.home, { op: 'show' }, 0, random.int(1, 5));
       return;
     }
     const call = this.choose();
-    remember(talk.calls, call);
+    remember(memory.calls, call);
     const attempt = await this.until(call);
     if (attempt.outcome.kind !== 'unknown') return;
     // Cancel it. This may be too late.
@@ -76,7 +76,7 @@ class Client {
     const { random } = this;
     let attempt = await this.ask(this.home, call);
     for (let tries = 1; tries < TRIES_MAX && !isSettled(attempt); tries += 1) {
-      if (!random.chance(ASKED_AGAIN)) break;
+      if (!random.chance(RETRY_CHANCE)) break;
       await pause(RETRY_MS);
       attempt = await this.ask(random.pick(this.kiosks), call);
     }
@@ -85,15 +85,15 @@ class Client {
 
   private async ask(kiosk: KioskId, call: CommandCall): Promise<Attempt> {
     const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(...TIMEOUT_MS));
-    if (attempt.call.op === 'buy' && attempt.outcome.kind === 'ok') remember(this.talk.sales, attempt.outcome.answer as BuyResponse);
+    if (attempt.call.op === 'buy' && attempt.outcome.kind === 'ok') remember(this.memory.sales, attempt.outcome.answer as BuyResponse);
     return attempt;
   }
 
   private choose(): CommandCall {
-    const { random, talk } = this;
+    const { random, memory } = this;
     const requestId = this.newId();
-    const sale = talk.sales.length > 0 ? random.pick(talk.sales) : null;
-    const earlier = talk.calls.length > 0 ? random.pick(talk.calls) : null;
+    const sale = memory.sales.length > 0 ? random.pick(memory.sales) : null;
+    const earlier = memory.calls.length > 0 ? random.pick(memory.calls) : null;
     const drawn = random.next();
     if (drawn < 0.1 && earlier !== null) return earlier;
     if (drawn < 0.27 && earlier !== null) return { op: 'cancel', requestId, target: earlier.requestId };

@@ -7,14 +7,14 @@ import path from 'node:path';
 import { Option } from 'commander';
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
 import { wholeNumber } from '../../main/cli/options';
-import { type Course, type RunOptions, type RunResult, run } from './run';
+import { type RunMode, type RunOptions, type RunResult, run } from './run';
 import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 
 const RUNS = 20;
 const SECONDS = 20;
 const SECONDS_MAX = 3_600;
 /** Time for founding, restart, reading all logs and checking, besides the faults. */
-const AROUND_A_RUN_S = 480;
+const OVERHEAD_S = 480;
 const SEEDS = 2 ** 31;
 const OPTIONS_FILE = 'options.json';
 const RESULT_FILE = 'result.json';
@@ -34,23 +34,23 @@ interface Options {
 }
 
 async function main(options: Options): Promise<void> {
-  if (options.within !== undefined) return single(options.within);
+  if (options.within !== undefined) return runInFolder(options.within);
   const { seconds, cuts, most = Number.MAX_SAFE_INTEGER } = options;
-  const course: Course = options.reserves
+  const mode: RunMode = options.reserves
     ? { kind: 'reserves' }
     : cuts === undefined
       ? { kind: 'drawn', seconds }
       : { kind: 'cuts', kiosks: cuts, most };
-  const runs = options.runs ?? (course.kind === 'drawn' ? RUNS : 1);
+  const runs = options.runs ?? (mode.kind === 'drawn' ? RUNS : 1);
   const first = options.seed ?? Math.floor(Math.random() * SEEDS);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
   const results: RunResult[] = [];
   for (let index = 0; index < runs; index += 1) {
     const place = path.join(folder, `run-${first + index}`);
-    const result = await inSandbox(sandbox, place, { seed: first + index, course });
+    const result = await inSandbox(sandbox, place, { seed: first + index, mode });
     results.push(result);
-    tell(result, place);
+    printResult(result, place);
     if (result.ok && !options.keep) await rm(place, { recursive: true, force: true });
   }
   if (options.report !== undefined) await writeFile(options.report, JSON.stringify(results));
@@ -61,15 +61,15 @@ async function main(options: Options): Promise<void> {
 }
 
 /** Starts this program again in its own namespaces, for one run with a time limit. */
-async function inSandbox(sandbox: Sandbox, folder: string, { seed, course }: Pick<RunOptions, 'seed' | 'course'>): Promise<RunResult> {
+async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<RunOptions, 'seed' | 'mode'>): Promise<RunResult> {
   // Nothing has failed, but the run proves nothing.
-  if (!sandbox.ok && course.kind !== 'drawn')
+  if (!sandbox.ok && mode.kind !== 'drawn')
     return { seed, ok: true, report: '', missing: [`cuts of the network: ${sandbox.why}`], faults: {}, figures: null };
   await mkdir(folder, { recursive: true });
-  const options: RunOptions = { seed, course, folder, programs: import.meta.dirname, without: sandbox.ok ? null : sandbox.why };
+  const options: RunOptions = { seed, mode, folder, programs: import.meta.dirname, without: sandbox.ok ? null : sandbox.why };
   await writeFile(path.join(folder, OPTIONS_FILE), JSON.stringify(options));
   const [program = '', ...args] = [...(sandbox.ok ? sandbox.command : []), process.execPath, import.meta.filename, '--within', folder];
-  const seconds = AROUND_A_RUN_S + (course.kind === 'drawn' ? course.seconds : CUTS_S);
+  const seconds = OVERHEAD_S + (mode.kind === 'drawn' ? mode.seconds : CUTS_S);
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'], timeout: seconds * 1_000, killSignal: 'SIGKILL' });
   let words = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -82,14 +82,14 @@ async function inSandbox(sandbox: Sandbox, folder: string, { seed, course }: Pic
   return { seed, ok: false, report: `no verdict: ${why}\n${words.trim()}`, missing: [], faults: {}, figures: null };
 }
 
-async function single(folder: string): Promise<void> {
+async function runInFolder(folder: string): Promise<void> {
   const options = JSON.parse(await readFile(path.join(folder, OPTIONS_FILE), 'utf8')) as RunOptions;
   if (options.without === null) await prepareSandbox();
   const result = await run(options);
   await writeFile(path.join(folder, RESULT_FILE), JSON.stringify(result));
 }
 
-function tell({ seed, ok, report, missing, faults, figures }: RunResult, folder: string): void {
+function printResult({ seed, ok, report, missing, faults, figures }: RunResult, folder: string): void {
   const counts = (numbers: object) =>
     Object.entries(numbers)
       .map(([name, value]) => `${name} ${Math.round(value)}`)

@@ -4,7 +4,7 @@ import type { Hosts } from '../harness/hosts';
 import type { SmallDisk } from './disk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
-import { type Direction, type Fault, type FaultKind, faultWords, type PlannedFault, type Target } from './plan';
+import { type Direction, type Fault, type FaultKind, describeFault, type PlannedFault, type Target } from './plan';
 import { now, type Requester } from './requester';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
@@ -74,9 +74,9 @@ export class Nemesis {
       this.done.set(fault.kind, (this.done.get(fault.kind) ?? 0) + 1);
       await action().finally(heal);
     } catch (error) {
-      this.problems.push(`${faultWords(fault)}: ${(error as Error).message}`);
+      this.problems.push(`${describeFault(fault)}: ${(error as Error).message}`);
     } finally {
-      this.deps.requester.record({ type: 'fault', what: faultWords(fault), start, end: now() });
+      this.deps.requester.record({ type: 'fault', what: describeFault(fault), start, end: now() });
     }
   }
 
@@ -112,11 +112,11 @@ export class Nemesis {
       case 'one-way':
       case 'loss':
       case 'slow':
-        return this.deps.hosts === null ? null : this.onLinks(fault, this.deps.hosts);
+        return this.deps.hosts === null ? null : this.injectNetworkFault(fault, this.deps.hosts);
     }
   }
 
-  private async onLinks(
+  private async injectNetworkFault(
     fault: Extract<Fault, { kind: 'isolate' | 'split' | 'cut-off' | 'one-way' | 'loss' | 'slow' }>,
     hosts: Hosts,
   ): Promise<Heal | null> {

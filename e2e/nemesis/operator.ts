@@ -7,7 +7,7 @@ import { isSettled } from './history';
 import type { Requester } from './requester';
 
 /** Fewest members: with less, two faults at once would stop the site. */
-const MEMBERS_LEAST = 3;
+const MIN_MEMBERS = 3;
 const TIMEOUT_MS = 3_000;
 const RETRY_MS = 150;
 const TRIES_MAX = 4;
@@ -82,7 +82,7 @@ export class Operator {
     const others = this.kiosks.filter((kiosk) => !known.members.includes(kiosk));
     const choice = [`leader ${random.pick(known.members)}`];
     if (others.length > 0) choice.push(`add ${random.pick(others)}`);
-    if (known.members.length > MEMBERS_LEAST) choice.push(`remove ${random.pick(known.members)}`);
+    if (known.members.length > MIN_MEMBERS) choice.push(`remove ${random.pick(known.members)}`);
     return random.pick(choice);
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
 import { misplacedReads, type Read, type Span, type Write, writesOutOfOrder } from './order';
-import { explainable } from './testing/search';
+import { isLinearizable } from './testing/search';
 
 const SEEDS = 4_000;
 
@@ -37,7 +37,7 @@ describe('the order that real time allows', () => {
     let wrong = 0;
     for (let seed = 0; seed < SEEDS; seed += 1) {
       const { reads, writes } = randomOrder(new Random(seed));
-      const right = explainable(reads, writes);
+      const right = isLinearizable(reads, writes);
       const found = writesOutOfOrder(writes).length === 0 && misplacedReads(reads, writes).length === 0;
       expect(found, `seed ${seed}: ${JSON.stringify({ reads, writes })}`).toBe(right);
       if (!right) wrong += 1;

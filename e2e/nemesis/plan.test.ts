@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
-import { drawPlan, type FaultKind, faultWords, type Means } from './plan';
+import { drawPlan, type FaultKind, describeFault, type Capabilities } from './plan';
 
 const KIOSKS = [1, 2, 3, 4, 5];
-const ALL: Means = { network: true, clock: true, smallDisk: 2 };
+const ALL: Capabilities = { network: true, clock: true, smallDisk: 2 };
 const LENGTH_MS = 20_000;
 
-function kinds(means: Means): ReadonlySet<FaultKind> {
-  const plans = Array.from({ length: 40 }, (_, seed) => drawPlan(new Random(seed), KIOSKS, means, LENGTH_MS));
+function kinds(capabilities: Capabilities): ReadonlySet<FaultKind> {
+  const plans = Array.from({ length: 40 }, (_, seed) => drawPlan(new Random(seed), KIOSKS, capabilities, LENGTH_MS));
   return new Set(plans.flat().map(({ fault }) => fault.kind));
 }
 
@@ -36,7 +36,7 @@ describe('the plan of a run', () => {
   });
 
   it('describes each fault', () => {
-    expect(faultWords({ kind: 'split', side: [2, 5] })).toBe('split 2+5');
-    expect(faultWords({ kind: 'loss', target: 'leader', share: 0.2 })).toBe('loss leader 0.2');
+    expect(describeFault({ kind: 'split', side: [2, 5] })).toBe('split 2+5');
+    expect(describeFault({ kind: 'loss', target: 'leader', share: 0.2 })).toBe('loss leader 0.2');
   });
 });

@@ -42,14 +42,14 @@ export interface PlannedFault {
 }
 
 /** The faults that are possible on this machine. */
-export interface Means {
+export interface Capabilities {
   readonly network: boolean;
   readonly clock: boolean;
   /** The kiosk whose disk can be filled. */
   readonly smallDisk: KioskId | null;
 }
 
-interface Weighted {
+interface FaultGenerator {
   readonly weight: number;
   /** From, to. */
   readonly lastsMs: readonly [number, number];
@@ -57,15 +57,15 @@ interface Weighted {
 }
 
 /** Time before the first fault, and between two of the same kind. */
-const CALM_MS = [250, 1_000] as const;
-const CALM_BETWEEN_CHANGES_MS = [700, 2_500] as const;
-const AT_LEADER = 0.4;
+const GAP_MS = [250, 1_000] as const;
+const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
+const LEADER_CHANCE = 0.4;
 const HOUR_S = 3_600;
 /** Certificates are valid from one day before the site was made. */
 const CLOCK_BACK_MAX_S = 20 * HOUR_S;
 const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
 
-const TO_PROCESSES: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' | 'clock', Weighted>> = {
+const PROCESS_FAULTS: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' | 'clock', FaultGenerator>> = {
   kill: { weight: 5, lastsMs: [50, 2_500], draw: (random, kiosks) => ({ kind: 'kill', target: target(random, kiosks) }) },
   blackout: { weight: 1, lastsMs: [50, 600], draw: () => ({ kind: 'blackout' }) },
   pause: { weight: 4, lastsMs: [200, 3_000], draw: (random, kiosks) => ({ kind: 'pause', target: target(random, kiosks) }) },
@@ -81,7 +81,7 @@ const TO_PROCESSES: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' 
   },
 };
 
-const TO_LINKS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' | 'slow', Weighted>> = {
+const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' | 'slow', FaultGenerator>> = {
   isolate: { weight: 4, lastsMs: [500, 3_500], draw: (random, kiosks) => ({ kind: 'isolate', target: target(random, kiosks) }) },
   split: {
     weight: 2,
@@ -110,29 +110,29 @@ const TO_LINKS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' | 'slow
 };
 
 function target(random: Random, kiosks: readonly KioskId[]): Target {
-  return random.chance(AT_LEADER) ? 'leader' : random.pick(kiosks);
+  return random.chance(LEADER_CHANCE) ? 'leader' : random.pick(kiosks);
 }
 
 /**
  * Draws the faults of a run. Faults of processes, faults of connections, and membership changes happen in parallel, each kind one after
  * another. The same seed on the same machine gives the same plan.
  */
-export function drawPlan(random: Random, kiosks: readonly KioskId[], means: Means, lengthMs: number): readonly PlannedFault[] {
-  const processes = Object.entries(TO_PROCESSES)
-    .filter(([kind]) => (kind !== 'clock' || means.clock) && (kind !== 'full-disk' || means.smallDisk !== null))
+export function drawPlan(random: Random, kiosks: readonly KioskId[], capabilities: Capabilities, lengthMs: number): readonly PlannedFault[] {
+  const processes = Object.entries(PROCESS_FAULTS)
+    .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk !== null))
     .map(([, weighted]) => weighted);
-  const changes: Weighted = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
+  const changes: FaultGenerator = { weight: 1, lastsMs: [0, 0], draw: () => ({ kind: 'members' }) };
   const plan = [
-    ...lane(random, kiosks, processes, CALM_MS, lengthMs),
-    ...(means.network ? lane(random, kiosks, Object.values(TO_LINKS), CALM_MS, lengthMs) : []),
-    ...lane(random, kiosks, [changes], CALM_BETWEEN_CHANGES_MS, lengthMs),
+    ...drawSequence(random, kiosks, processes, GAP_MS, lengthMs),
+    ...(capabilities.network ? drawSequence(random, kiosks, Object.values(NETWORK_FAULTS), GAP_MS, lengthMs) : []),
+    ...drawSequence(random, kiosks, [changes], GAP_BETWEEN_CHANGES_MS, lengthMs),
   ];
   return plan.sort((a, b) => a.at - b.at);
 }
 
 /** Minimum length of a cut, and the pause after it. */
 const CUT_MS = 2_600;
-export const CALM_AFTER_CUT_MS = 900;
+export const GAP_AFTER_CUT_MS = 900;
 
 /** Cuts off every minority in one and both directions, in random order. @param most the highest number of cuts */
 export function cuts(random: Random, kiosks: readonly KioskId[], most: number): readonly PlannedFault[] {
@@ -143,7 +143,7 @@ export function cuts(random: Random, kiosks: readonly KioskId[], most: number): 
   const chosen: PlannedFault[] = [];
   while (faults.length > 0 && chosen.length < most) {
     const [fault] = faults.splice(random.int(0, faults.length - 1), 1);
-    chosen.push({ fault: fault!, at: CALM_AFTER_CUT_MS + chosen.length * (CUT_MS + CALM_AFTER_CUT_MS), lastsMs: CUT_MS });
+    chosen.push({ fault: fault!, at: GAP_AFTER_CUT_MS + chosen.length * (CUT_MS + GAP_AFTER_CUT_MS), lastsMs: CUT_MS });
   }
   return chosen;
 }
@@ -156,29 +156,29 @@ function subsets(kiosks: readonly KioskId[]): readonly (readonly KioskId[])[] {
 }
 
 /** Time in ms until the last fault has ended, and a little more. */
-export function lengthOf(plan: readonly PlannedFault[]): number {
-  return Math.max(...plan.map(({ at, lastsMs }) => at + lastsMs)) + CALM_AFTER_CUT_MS;
+export function computeDuration(plan: readonly PlannedFault[]): number {
+  return Math.max(...plan.map(({ at, lastsMs }) => at + lastsMs)) + GAP_AFTER_CUT_MS;
 }
 
-function lane(
+function drawSequence(
   random: Random,
   kiosks: readonly KioskId[],
-  choice: readonly Weighted[],
-  calmMs: readonly [number, number],
+  choice: readonly FaultGenerator[],
+  gapMs: readonly [number, number],
   lengthMs: number,
 ): readonly PlannedFault[] {
   const faults: PlannedFault[] = [];
-  let at = random.int(...calmMs);
+  let at = random.int(...gapMs);
   while (at < lengthMs) {
     const { draw, lastsMs } = weighted(random, choice);
     const planned = { fault: draw(random, kiosks), at, lastsMs: random.int(...lastsMs) };
     faults.push(planned);
-    at += planned.lastsMs + random.int(...calmMs);
+    at += planned.lastsMs + random.int(...gapMs);
   }
   return faults;
 }
 
-function weighted(random: Random, choice: readonly Weighted[]): Weighted {
+function weighted(random: Random, choice: readonly FaultGenerator[]): FaultGenerator {
   let left = random.next() * choice.reduce((sum, { weight }) => sum + weight, 0);
   for (const each of choice) {
     left -= each.weight;
@@ -188,12 +188,12 @@ function weighted(random: Random, choice: readonly Weighted[]): Weighted {
 }
 
 /** A line of plan.txt. */
-export function plannedWords({ fault, at, lastsMs }: PlannedFault): string {
-  return `${at} +${lastsMs} ${faultWords(fault)}`;
+export function describePlannedFault({ fault, at, lastsMs }: PlannedFault): string {
+  return `${at} +${lastsMs} ${describeFault(fault)}`;
 }
 
 /** A short description of a fault. */
-export function faultWords(fault: Fault): string {
+export function describeFault(fault: Fault): string {
   const { kind, ...how } = fault;
   const details = Object.values(how).map((value) => (Array.isArray(value) ? value.join('+') : String(value)));
   return [kind, ...details].join(' ');

@@ -8,32 +8,32 @@ import { Clock, findClockLibrary } from '../harness/clock';
 import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
-import { aftermathOf, opened } from './aftermath';
+import { aftermathOf, opened } from './finalLogs';
 import { check } from './checker';
-import { CONTESTED, crowd, ENDLESS } from './clients';
+import { CONTESTED, runClients, ENDLESS } from './clients';
 import { SmallDisk } from './disk';
 import { computeFigures, hasMajoritySold } from './figures';
 import { formatViolations } from './findings';
 import { Kiosks } from './kiosks';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
-import { CALM_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, lengthOf, type Means, type PlannedFault, plannedWords } from './plan';
+import { GAP_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, computeDuration, type Capabilities, type PlannedFault, describePlannedFault } from './plan';
 import { now, Requester } from './requester';
 import { RESERVED } from './reserves/clients';
-import { reservesTrial } from './reserves/trial';
+import { reservesScenario } from './reserves/scenario';
 import { firstLine } from './sandbox';
-import { type Outcome, type Stage, type Trial, until } from './trial';
+import { type ScenarioResult, type TestSite, type Scenario, until } from './scenario';
 
 const SECOND_MS = 1_000;
 /** With fewer sales per planned second, a run proves nothing. */
-const LEAST_SOLD_PER_S = 3;
-const LEAST_SHOWS_PER_S = 1;
-const LEAST_FAULTS_PER_S = 0.3;
+const MIN_SOLD_PER_S = 3;
+const MIN_SHOWS_PER_S = 1;
+const MIN_FAULTS_PER_S = 0.3;
 /** A slow machine repeats the planned faults until it has reached these numbers, in at most this many rounds. */
 const ROUNDS_MAX = 8;
 
 /** The kind of run. */
-export type Course =
+export type RunMode =
   /** Random faults of all kinds for this long, with five kiosks, of which three are members at the beginning. */
   | { readonly kind: 'drawn'; readonly seconds: number }
   /**
@@ -45,7 +45,7 @@ export type Course =
 
 export interface RunOptions {
   readonly seed: number;
-  readonly course: Course;
+  readonly mode: RunMode;
   /** An empty folder for this run. */
   readonly folder: string;
   /** The folder with the built programs. */
@@ -62,19 +62,19 @@ export interface RunResult {
   /** Faults that are not possible on this machine, and why. */
   readonly missing: readonly string[];
   readonly faults: Readonly<Partial<Record<FaultKind, number>>>;
-  readonly figures: Outcome['figures'];
+  readonly figures: ScenarioResult['figures'];
 }
 
 /** Runs one site with clients and faults, from the founding to the check. */
 export async function run(options: RunOptions): Promise<RunResult> {
-  const { folder, programs, seed, course } = options;
+  const { folder, programs, seed, mode } = options;
   const random = new Random(seed);
-  const { size, members, events } = planSite(course);
+  const { size, members, events } = planSite(mode);
   const ids = Array.from({ length: size }, (_, index) => index + 1);
-  const { hosts, disk, clockLibrary, missing } = await prepareEquipment(options, random, ids);
-  const means: Means = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk?.kiosk ?? null };
-  const trial = course.kind === 'reserves' ? reservesTrial(random, ids, means) : timedTrial(course, random, ids, means);
-  await writeFile(path.join(folder, 'plan.txt'), `${trial.plan.join('\n')}\n`);
+  const { hosts, disk, clockLibrary, missing } = await prepareEnvironment(options, random, ids);
+  const capabilities: Capabilities = { network: hosts !== null, clock: clockLibrary !== null, smallDisk: disk?.kiosk ?? null };
+  const scenario = mode.kind === 'reserves' ? reservesScenario(random, ids, capabilities) : timedScenario(mode, random, ids, capabilities);
+  await writeFile(path.join(folder, 'plan.txt'), `${scenario.plan.join('\n')}\n`);
   const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
   const site = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
   await site.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
@@ -87,10 +87,10 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
   const nemesis = new Nemesis({ kiosks, operator, requester, hosts, disk });
   try {
-    const stage: Stage = { kiosks, operator, requester, connections, nemesis, history: requester.history };
+    const stage: TestSite = { kiosks, operator, requester, connections, nemesis, history: requester.history };
     await kiosks.startAll();
     const open = await opened(stage);
-    const { problems, figures } = open.ok ? await trial.run(stage) : { problems: [open.why], figures: null };
+    const { problems, figures } = open.ok ? await scenario.run(stage) : { problems: [open.why], figures: null };
     const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.died].join('\n');
     return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
   } finally {
@@ -106,35 +106,35 @@ interface SitePlan {
   readonly events: readonly { readonly event: string; readonly capacity: number; readonly priceCents: number; readonly keep?: number }[];
 }
 
-function planSite(course: Course): SitePlan {
-  if (course.kind === 'reserves') return { size: 3, members: 3, events: [RESERVED, ENDLESS] };
+function planSite(mode: RunMode): SitePlan {
+  if (mode.kind === 'reserves') return { size: 3, members: 3, events: [RESERVED, ENDLESS] };
   const events = [CONTESTED, ENDLESS];
-  return course.kind === 'cuts' ? { size: course.kiosks, members: course.kiosks, events } : { size: 5, members: 3, events };
+  return mode.kind === 'cuts' ? { size: mode.kiosks, members: mode.kiosks, events } : { size: 5, members: 3, events };
 }
 
 /** Faults at planned times, and a check of linearizability. */
-function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Random, ids: readonly KioskId[], means: Means): Trial {
-  const plan = course.kind === 'drawn' ? drawPlan(random, ids, means, course.seconds * SECOND_MS) : cuts(random, ids, course.most);
-  const seconds = course.kind === 'drawn' ? course.seconds : lengthOf(plan) / SECOND_MS;
+function timedScenario(mode: Exclude<RunMode, { kind: 'reserves' }>, random: Random, ids: readonly KioskId[], capabilities: Capabilities): Scenario {
+  const plan = mode.kind === 'drawn' ? drawPlan(random, ids, capabilities, mode.seconds * SECOND_MS) : cuts(random, ids, mode.most);
+  const seconds = mode.kind === 'drawn' ? mode.seconds : computeDuration(plan) / SECOND_MS;
   return {
-    plan: plan.map(plannedWords),
+    plan: plan.map(describePlannedFault),
     async run(stage) {
       const { kiosks, requester, nemesis, history } = stage;
-      const least = { sold: seconds * LEAST_SOLD_PER_S, confirmedShows: seconds * LEAST_SHOWS_PER_S };
+      const least = { sold: seconds * MIN_SOLD_PER_S, confirmedShows: seconds * MIN_SHOWS_PER_S };
       const isEnough = () => {
         const { sold, confirmedShows } = computeFigures(history);
-        return sold >= least.sold && confirmedShows >= least.confirmedShows && tooCalm(plan, nemesis, seconds).length === 0;
+        return sold >= least.sold && confirmedShows >= least.confirmedShows && checkFaultCount(plan, nemesis, seconds).length === 0;
       };
       const disturb = async () => {
         for (let round = 0; round < ROUNDS_MAX; round += 1) {
-          await (course.kind === 'cuts' ? runCuts(stage, plan) : nemesis.run(plan));
+          await (mode.kind === 'cuts' ? runCuts(stage, plan) : nemesis.run(plan));
           if (isEnough() || nemesis.problems.length > 0) return;
         }
       };
       const clients = new AbortController();
-      await Promise.all([crowd(ids, requester, random, clients.signal), disturb().finally(() => clients.abort())]);
+      await Promise.all([runClients(ids, requester, random, clients.signal), disturb().finally(() => clients.abort())]);
       const aftermath = await aftermathOf(stage);
-      const problems = [...tooCalm(plan, nemesis, seconds)];
+      const problems = [...checkFaultCount(plan, nemesis, seconds)];
       if (!aftermath.ok) return { problems: [aftermath.why, ...problems], figures: null };
       const verdict = check({ history, dumps: aftermath.dumps, events: (await kiosks.site.readSite()).events }, least);
       problems.push(...formatViolations(verdict.violations), ...verdict.tooLittle.map((reason) => `TOO LITTLE ${reason}`));
@@ -143,7 +143,7 @@ function timedTrial(course: Exclude<Course, { kind: 'reserves' }>, random: Rando
   };
 }
 
-interface Equipment {
+interface Environment {
   readonly hosts: Hosts | null;
   readonly disk: SmallDisk | null;
   readonly clockLibrary: string | null;
@@ -151,15 +151,15 @@ interface Equipment {
 }
 
 /** What is possible on this machine. Cuts need a separate network. */
-async function prepareEquipment({ course, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Equipment> {
-  const clockLibrary = course.kind !== 'cuts' ? findClockLibrary() : null;
-  const missing = course.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
+async function prepareEnvironment({ mode, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Environment> {
+  const clockLibrary = mode.kind !== 'cuts' ? findClockLibrary() : null;
+  const missing = mode.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
   if (without !== null) {
     return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${without}`] };
   }
   // The disk comes first, because a host only sees the mounts that existed when it was created.
   let disk: SmallDisk | null = null;
-  if (course.kind !== 'cuts') {
+  if (mode.kind !== 'cuts') {
     const kiosk = random.pick(kiosks);
     disk = await SmallDisk.mount(kiosk, path.join(folder, `k${kiosk}`)).catch((error: unknown) => {
       missing.push(`a full disk: ${firstLine(error)}`);
@@ -167,7 +167,7 @@ async function prepareEquipment({ course, folder, without }: RunOptions, random:
     });
   }
   const hosts = await openHosts(kiosks).catch((error: unknown) => {
-    if (course.kind !== 'drawn') throw error;
+    if (mode.kind !== 'drawn') throw error;
     missing.push(`faults of the network: ${firstLine(error)}`);
     return null;
   });
@@ -183,9 +183,9 @@ async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
 }
 
 /** Why there were too few faults; empty if there were enough. */
-function tooCalm(plan: readonly PlannedFault[], { done }: Nemesis, seconds: number): readonly string[] {
+function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, seconds: number): readonly string[] {
   const count = [...done.values()].reduce((sum, times) => sum + times, 0);
-  const least = Math.min(plan.length / 2, seconds * LEAST_FAULTS_PER_S);
+  const least = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
   return count < least ? [`TOO LITTLE only ${count} faults were done, and ${least.toFixed(0)} are the least`] : [];
 }
 
@@ -193,10 +193,10 @@ function tooCalm(plan: readonly PlannedFault[], { done }: Nemesis, seconds: numb
  * Makes one cut after the other. Each lasts at least its planned time, and until the majority has sold. That can take seconds: TCP doubles
  * its retransmission timeout during a cut, so links within the majority may still be silent from the cuts before.
  */
-async function runCuts(stage: Stage, plan: readonly PlannedFault[]): Promise<void> {
+async function runCuts(stage: TestSite, plan: readonly PlannedFault[]): Promise<void> {
   for (const { fault, lastsMs } of plan) {
     invariant(fault.kind === 'cut-off', 'a plan of cuts has another fault');
-    await pause(CALM_AFTER_CUT_MS);
+    await pause(GAP_AFTER_CUT_MS);
     await stage.nemesis.during(fault, async () => {
       const start = now();
       await pause(lastsMs);

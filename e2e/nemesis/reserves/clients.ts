@@ -41,11 +41,11 @@ export class Client {
   async shop(stop: AbortSignal): Promise<void> {
     const { random, sales } = this;
     while (!stop.aborted) {
-      const { kiosk, outcome } = (await this.insist(this.home, this.buyCall(random.int(1, TICKETS_MAX)))) as BuyAttempt;
+      const { kiosk, outcome } = (await this.sendWithRetries(this.home, this.buyCall(random.int(1, TICKETS_MAX)))) as BuyAttempt;
       if (outcome.kind === 'ok') {
         sales.push(outcome.answer);
-        if (random.chance(PRINTED)) await this.insist(kiosk, this.printCall(outcome.answer));
-        if (random.chance(PRINTED_AGAIN)) await this.insist(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
+        if (random.chance(PRINTED)) await this.sendWithRetries(kiosk, this.printCall(outcome.answer));
+        if (random.chance(PRINTED_AGAIN)) await this.sendWithRetries(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
       }
       await pause(random.int(...THINK_MS));
     }
@@ -62,12 +62,12 @@ export class Client {
   }
 
   /** Repeats a request, sometimes at another kiosk, until it is answered or the client gives up. */
-  private async insist(kiosk: KioskId, call: CommandCall, tries = TRIES_MAX): Promise<Attempt> {
+  private async sendWithRetries(kiosk: KioskId, call: CommandCall, tries = TRIES_MAX): Promise<Attempt> {
     const [least, most] = call.op === 'print' ? PRINT_MS : TIMEOUT_MS;
     const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(least, most));
     if (tries === 1 || (isSettled(attempt) && !this.random.chance(MISSED))) return attempt;
     await pause(RETRY_MS);
-    return this.insist(this.somewhere(), call, tries - 1);
+    return this.sendWithRetries(this.somewhere(), call, tries - 1);
   }
 
   private somewhere(): KioskId {

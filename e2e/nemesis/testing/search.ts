@@ -15,7 +15,7 @@ interface Operation {
  * @param writes at the positions from 1, without gaps
  * @returns true if one order explains every answer
  */
-export function explainable<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): boolean {
+export function isLinearizable<T>(reads: readonly Read<T>[], writes: readonly Write<T>[]): boolean {
   const operations: Operation[] = [
     ...writes.map(({ start, end, position }) => ({ start, end, position, holds: () => true })),
     ...reads.map(({ start, end, spans }) => ({
