@@ -13,23 +13,23 @@ export const ENDLESS = { event: 'final', category: 'adult', capacity: 500_000, p
 const CLIENTS_PER_KIOSK = 2;
 const THINK_MS = [5, 60] as const;
 const TIMEOUT_MS = [300, 2_500] as const;
-/** Time before the same request is sent at another kiosk. */
+/** The delay before a retry. */
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
-/** What happens to a request with an unknown outcome: it is repeated elsewhere, cancelled or forgotten. */
+/** The chances that a request with an unknown outcome is retried, and that it is cancelled. Otherwise it is forgotten. */
 const RETRY_CHANCE = 0.65;
-const GIVEN_UP = 0.2;
+const CANCEL_CHANCE = 0.2;
 const TICKETS_MAX = 4;
-/** Sales and requests that the clients remember. */
+/** The number of sales, and of requests, that the clients remember. */
 const REMEMBERED = 300;
 
-/** The memory that all clients share. */
+/** Recent sales and requests, which any client may pick to cancel, void, print or repeat. */
 interface SharedMemory {
   readonly sales: BuyResponse[];
   readonly calls: CommandCall[];
 }
 
-/** Clients at all kiosks until the signal is aborted. They buy, cancel, void, claim, repeat requests and read. */
+/** Runs clients at all kiosks until the signal is aborted. They buy, cancel, void, claim, repeat requests and read. */
 export async function runClients(kiosks: readonly KioskId[], requester: Requester, random: Random, signal: AbortSignal): Promise<void> {
   const memory: SharedMemory = { sales: [], calls: [] };
   const clients = kiosks.flatMap((home) =>
@@ -52,12 +52,12 @@ class Client {
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.once();
+      await this.doOneThing();
       await pause(this.random.int(...THINK_MS));
     }
   }
 
-  private async once(): Promise<void> {
+  private async doOneThing(): Promise<void> {
     const { random, memory } = this;
     if (random.chance(0.2)) {
       await this.requester.ask(this.name, this.home, { op: 'show' }, 0, random.int(1, 5));
@@ -65,14 +65,13 @@ class Client {
     }
     const call = this.choose();
     remember(memory.calls, call);
-    const attempt = await this.until(call);
+    const attempt = await this.sendWithRetries(call);
     if (attempt.outcome.kind !== 'unknown') return;
-    // Cancel it. This may be too late.
-    if (random.chance(GIVEN_UP)) await this.until({ op: 'cancel', requestId: this.newId(), target: call.requestId });
+    if (random.chance(CANCEL_CHANCE)) await this.sendWithRetries({ op: 'cancel', requestId: this.newId(), target: call.requestId });
   }
 
   /** Repeats a request here and elsewhere until its outcome is known or the client gives up. */
-  private async until(call: CommandCall): Promise<Attempt> {
+  private async sendWithRetries(call: CommandCall): Promise<Attempt> {
     const { random } = this;
     let attempt = await this.ask(this.home, call);
     for (let tries = 1; tries < TRIES_MAX && !isSettled(attempt); tries += 1) {
@@ -99,12 +98,12 @@ class Client {
     if (drawn < 0.27 && earlier !== null) return { op: 'cancel', requestId, target: earlier.requestId };
     if (drawn < 0.37 && sale !== null) return { op: 'void', requestId, sale: sale.sale };
     if (drawn < 0.42 && sale !== null) return { op: 'print', requestId, sale: sale.sale, tickets: listTickets(sale.items) };
-    // By mistake, use the id of another request. It must be refused, unless the other one was never sold.
+    // Sometimes reuse the id of another request, as a buggy client might.
     const reused = drawn > 0.99 && earlier !== null;
-    return { op: 'buy', requestId: reused ? earlier.requestId : requestId, items: this.basket() };
+    return { op: 'buy', requestId: reused ? earlier.requestId : requestId, items: this.drawItems() };
   }
 
-  private basket(): readonly BuyItem[] {
+  private drawItems(): readonly BuyItem[] {
     const { random } = this;
     const line = ({ event, category }: { readonly event: string; readonly category: string }): BuyItem => ({
       event,

@@ -13,12 +13,12 @@ import { findSandbox, prepareSandbox, type Sandbox } from './sandbox';
 const RUNS = 20;
 const SECONDS = 20;
 const SECONDS_MAX = 3_600;
-/** Time for founding, restart, reading all logs and checking, besides the faults. */
+/** The time that a run may take besides its faults: for the bootstrap, the final restart and the check. */
 const OVERHEAD_S = 480;
 const SEEDS = 2 ** 31;
 const OPTIONS_FILE = 'options.json';
 const RESULT_FILE = 'result.json';
-/** The longest time for the cuts. */
+/** The time limit for the faults of a run with --cuts or --reserves. */
 const CUTS_S = 240;
 
 interface Options {
@@ -39,19 +39,19 @@ async function main(options: Options): Promise<void> {
   const mode: RunMode = options.reserves
     ? { kind: 'reserves' }
     : cuts === undefined
-      ? { kind: 'drawn', seconds }
+      ? { kind: 'random', seconds }
       : { kind: 'cuts', kiosks: cuts, most };
-  const runs = options.runs ?? (mode.kind === 'drawn' ? RUNS : 1);
+  const runs = options.runs ?? (mode.kind === 'random' ? RUNS : 1);
   const first = options.seed ?? Math.floor(Math.random() * SEEDS);
   const folder = await mkdtemp(path.join(os.tmpdir(), 'qk-nemesis-'));
   const sandbox = await findSandbox();
   const results: RunResult[] = [];
   for (let index = 0; index < runs; index += 1) {
-    const place = path.join(folder, `run-${first + index}`);
-    const result = await inSandbox(sandbox, place, { seed: first + index, mode });
+    const runFolder = path.join(folder, `run-${first + index}`);
+    const result = await inSandbox(sandbox, runFolder, { seed: first + index, mode });
     results.push(result);
-    printResult(result, place);
-    if (result.ok && !options.keep) await rm(place, { recursive: true, force: true });
+    printResult(result, runFolder);
+    if (result.ok && !options.keep) await rm(runFolder, { recursive: true, force: true });
   }
   if (options.report !== undefined) await writeFile(options.report, JSON.stringify(results));
   const failed = results.filter(({ ok }) => !ok).length;
@@ -63,28 +63,28 @@ async function main(options: Options): Promise<void> {
 /** Starts this program again in its own namespaces, for one run with a time limit. */
 async function inSandbox(sandbox: Sandbox, folder: string, { seed, mode }: Pick<RunOptions, 'seed' | 'mode'>): Promise<RunResult> {
   // Nothing has failed, but the run proves nothing.
-  if (!sandbox.ok && mode.kind !== 'drawn')
+  if (!sandbox.ok && mode.kind !== 'random')
     return { seed, ok: true, report: '', missing: [`cuts of the network: ${sandbox.why}`], faults: {}, figures: null };
   await mkdir(folder, { recursive: true });
-  const options: RunOptions = { seed, mode, folder, programs: import.meta.dirname, without: sandbox.ok ? null : sandbox.why };
+  const options: RunOptions = { seed, mode, folder, programs: import.meta.dirname, whyNoSandbox: sandbox.ok ? null : sandbox.why };
   await writeFile(path.join(folder, OPTIONS_FILE), JSON.stringify(options));
   const [program = '', ...args] = [...(sandbox.ok ? sandbox.command : []), process.execPath, import.meta.filename, '--within', folder];
-  const seconds = OVERHEAD_S + (mode.kind === 'drawn' ? mode.seconds : CUTS_S);
+  const seconds = OVERHEAD_S + (mode.kind === 'random' ? mode.seconds : CUTS_S);
   const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'], timeout: seconds * 1_000, killSignal: 'SIGKILL' });
-  let words = '';
+  let stderrText = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    words += text;
+    stderrText += text;
   });
   const [status, signal] = (await once(child, 'close')) as [number | null, string | null];
   const file = path.join(folder, RESULT_FILE);
   if (existsSync(file)) return JSON.parse(await readFile(file, 'utf8')) as RunResult;
   const why = signal === null ? `it ended with ${status}` : `it was not over after ${seconds} s`;
-  return { seed, ok: false, report: `no verdict: ${why}\n${words.trim()}`, missing: [], faults: {}, figures: null };
+  return { seed, ok: false, report: `no verdict: ${why}\n${stderrText.trim()}`, missing: [], faults: {}, figures: null };
 }
 
 async function runInFolder(folder: string): Promise<void> {
   const options = JSON.parse(await readFile(path.join(folder, OPTIONS_FILE), 'utf8')) as RunOptions;
-  if (options.without === null) await prepareSandbox();
+  if (options.whyNoSandbox === null) await prepareSandbox();
   const result = await run(options);
   await writeFile(path.join(folder, RESULT_FILE), JSON.stringify(result));
 }

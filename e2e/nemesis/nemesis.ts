@@ -4,7 +4,7 @@ import type { Hosts } from '../harness/hosts';
 import type { SmallDisk } from './disk';
 import type { Kiosks } from './kiosks';
 import type { Operator } from './operator';
-import { type Direction, type Fault, type FaultKind, describeFault, type PlannedFault, type Target } from './plan';
+import { type Direction, describeFault, type Fault, type FaultKind, type PlannedFault, type Target } from './plan';
 import { now, type Requester } from './requester';
 
 const DIRECTIONS: readonly Direction[] = ['in', 'out'];
@@ -25,17 +25,15 @@ export interface NemesisDeps {
   readonly disk: SmallDisk | null;
 }
 
-/** Carries out a plan of faults, and undoes each of them. */
+/** Injects the faults of a plan, and undoes each of them. */
 export class Nemesis {
-  /** Number of faults of each kind. */
+  /** The number of injected faults of each kind. */
   readonly done = new Map<FaultKind, number>();
-  /** Faults that could not be made or undone. */
+  /** A message for each fault that could not be injected or undone. */
   readonly problems: string[] = [];
   /** The kiosks whose link is slow at the moment. */
   private readonly slowed = new Set<KioskId>();
-  private turn: Promise<void> = Promise.resolve();
-  /** How often the full disk stopped its kiosk. */
-  faulty = 0;
+  private queue: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: NemesisDeps) {}
 
@@ -46,26 +44,26 @@ export class Nemesis {
       plan.map(async (planned) => {
         await pause(Math.max(0, planned.at - (now() - began)));
         const late = () => now() - began > planned.at + planned.lastsMs;
-        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.inTurn(planned, late) : this.execute(planned));
+        await (PROCESS_FAULTS.has(planned.fault.kind) ? this.enqueue(planned, late) : this.execute(planned));
       }),
     );
     await this.deps.operator.done();
   }
 
   /**
-   * Faults of processes wait until the previous one is undone, which a busy machine may delay. If their time is over by then, they are
-   * skipped.
+   * Queues a process fault behind the previous one, which a busy machine may undo late. The fault is skipped if its planned time is over
+   * by then.
    */
-  private inTurn(planned: PlannedFault, late: () => boolean): Promise<void> {
-    this.turn = this.turn.then(() => (late() ? undefined : this.execute(planned)));
-    return this.turn;
+  private enqueue(planned: PlannedFault, late: () => boolean): Promise<void> {
+    this.queue = this.queue.then(() => (late() ? undefined : this.execute(planned)));
+    return this.queue;
   }
 
   private execute({ fault, lastsMs }: PlannedFault): Promise<void> {
     return this.during(fault, () => pause(lastsMs));
   }
 
-  /** Keeps up a fault until the action has ended. An error of either is added to `problems`. */
+  /** Injects a fault and undoes it when the action has ended. Errors from either are added to `problems`. */
   async during(fault: Fault, action: () => Promise<unknown>): Promise<void> {
     const start = now();
     try {
@@ -80,7 +78,7 @@ export class Nemesis {
     }
   }
 
-  /** Null if the fault was not possible. */
+  /** Injects a fault. Returns a function that undoes it, or null if the fault is not possible now. */
   private async inject(fault: Fault): Promise<Heal | null> {
     const { kiosks, operator, disk } = this.deps;
     switch (fault.kind) {
@@ -156,7 +154,7 @@ export class Nemesis {
     };
   }
 
-  /** Cuts off a minority and tells the checker: it must not sell, and the others must. */
+  /** Cuts off a minority, and records the interval so that the checker can verify that it sold nothing. */
   private async isolate(kiosks: readonly KioskId[], directions: readonly Direction[], hosts: Hosts): Promise<Heal> {
     const heal = await this.cut(kiosks, directions, hosts);
     const start = now();
@@ -173,8 +171,7 @@ export class Nemesis {
       const status = await operator.status(disk.kiosk);
       await disk.free();
       if (status?.role !== 'faulty') return;
-      // Do what its message says: free some space, then restart it.
-      this.faulty += 1;
+      // Do what the kiosk's error message tells the operator: free some space, then restart it.
       await kiosks.kill(disk.kiosk);
       await kiosks.start(disk.kiosk);
     };

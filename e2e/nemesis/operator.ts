@@ -6,7 +6,7 @@ import type { Connections } from '../harness/connections';
 import { isSettled } from './history';
 import type { Requester } from './requester';
 
-/** Fewest members: with less, two faults at once would stop the site. */
+/** With fewer members, two faults at once would stop the site. */
 const MIN_MEMBERS = 3;
 const TIMEOUT_MS = 3_000;
 const RETRY_MS = 150;
@@ -27,7 +27,7 @@ export class Operator {
     private readonly random: Random,
   ) {}
 
-  /** The status of every kiosk that answers in time. */
+  /** Returns the status of every kiosk that responds in time. */
   async statuses(withinMs = STATUS_MS): Promise<readonly StatusResponse[]> {
     const answers = await Promise.all(this.kiosks.map((kiosk) => this.status(kiosk, withinMs)));
     return answers.filter((answer) => answer !== null);
@@ -39,7 +39,7 @@ export class Operator {
     return answer?.ok && answer.op === 'status' ? answer : null;
   }
 
-  /** The leader, as any kiosk reports; null for none. */
+  /** Returns the leader as any kiosk reports it, or null if none knows one. */
   async leader(): Promise<KioskId | null> {
     const statuses = await this.statuses();
     return statuses.find(({ role }) => role === 'leader')?.kiosk ?? statuses.find(({ leader }) => leader !== null)?.leader ?? null;
@@ -73,7 +73,7 @@ export class Operator {
     }
   }
 
-  /** Null if no kiosk knows the members. */
+  /** Picks a possible membership change, or returns null if no kiosk knows the members. */
   private async choose(): Promise<string | null> {
     const { random } = this;
     const statuses = await this.statuses();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
-import { drawPlan, type FaultKind, describeFault, type Capabilities } from './plan';
+import { type Capabilities, describeFault, drawPlan, type FaultKind } from './plan';
 
 const KIOSKS = [1, 2, 3, 4, 5];
 const ALL: Capabilities = { network: true, clock: true, smallDisk: 2 };

@@ -1,10 +1,10 @@
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
 
-/** Packets to a kiosk, or from it. */
+/** The direction of packets, as seen from a kiosk. */
 export type Direction = 'in' | 'out';
 
-/** The leader at that moment, or this kiosk. */
+/** The kiosk that a fault hits: a given one, or whichever is the leader at that moment. */
 export type Target = KioskId | 'leader';
 
 export type Fault =
@@ -18,17 +18,17 @@ export type Fault =
   | { readonly kind: 'full-disk' }
   /** The wall clock is wrong by this many seconds. */
   | { readonly kind: 'clock'; readonly target: Target; readonly seconds: number }
-  /** Cut off from all others. */
+  /** The target is cut off from all other kiosks. */
   | { readonly kind: 'isolate'; readonly target: Target }
   /** Two kiosks are cut off from the other three. */
   | { readonly kind: 'split'; readonly side: readonly [KioskId, KioskId] }
   /** This minority is cut off from the others, in one or both directions. */
   | { readonly kind: 'cut-off'; readonly side: readonly KioskId[]; readonly directions: readonly Direction[] }
-  /** Packets from these others, or to them, are dropped. */
+  /** The target's packets from or to these other kiosks are dropped. */
   | { readonly kind: 'one-way'; readonly target: Target; readonly others: readonly KioskId[]; readonly direction: Direction }
-  /** Some packets to it are lost. */
+  /** A share of the packets to the target is lost. */
   | { readonly kind: 'loss'; readonly target: Target; readonly share: number }
-  /** Its packets are delayed. */
+  /** The target's packets are delayed. */
   | { readonly kind: 'slow'; readonly target: Target }
   /** A kiosk is added or removed, or the leader changes. */
   | { readonly kind: 'members' };
@@ -36,7 +36,7 @@ export type FaultKind = Fault['kind'];
 
 export interface PlannedFault {
   readonly fault: Fault;
-  /** Time in ms from the beginning. */
+  /** When the fault begins, in ms from the start of the plan. */
   readonly at: number;
   readonly lastsMs: number;
 }
@@ -51,12 +51,12 @@ export interface Capabilities {
 
 interface FaultGenerator {
   readonly weight: number;
-  /** From, to. */
+  /** The range of the fault's duration. */
   readonly lastsMs: readonly [number, number];
   readonly draw: (random: Random, kiosks: readonly KioskId[]) => Fault;
 }
 
-/** Time before the first fault, and between two of the same kind. */
+/** The range of the time before the first fault, and between two faults of the same group. */
 const GAP_MS = [250, 1_000] as const;
 const GAP_BETWEEN_CHANGES_MS = [700, 2_500] as const;
 const LEADER_CHANCE = 0.4;
@@ -66,23 +66,23 @@ const CLOCK_BACK_MAX_S = 20 * HOUR_S;
 const CLOCK_AHEAD_MAX_S = 2 * 365 * 24 * HOUR_S;
 
 const PROCESS_FAULTS: Readonly<Record<'kill' | 'blackout' | 'pause' | 'full-disk' | 'clock', FaultGenerator>> = {
-  kill: { weight: 5, lastsMs: [50, 2_500], draw: (random, kiosks) => ({ kind: 'kill', target: target(random, kiosks) }) },
+  kill: { weight: 5, lastsMs: [50, 2_500], draw: (random, kiosks) => ({ kind: 'kill', target: pickTarget(random, kiosks) }) },
   blackout: { weight: 1, lastsMs: [50, 600], draw: () => ({ kind: 'blackout' }) },
-  pause: { weight: 4, lastsMs: [200, 3_000], draw: (random, kiosks) => ({ kind: 'pause', target: target(random, kiosks) }) },
+  pause: { weight: 4, lastsMs: [200, 3_000], draw: (random, kiosks) => ({ kind: 'pause', target: pickTarget(random, kiosks) }) },
   'full-disk': { weight: 3, lastsMs: [600, 2_000], draw: () => ({ kind: 'full-disk' }) },
   clock: {
     weight: 3,
     lastsMs: [300, 1_500],
     draw: (random, kiosks) => ({
       kind: 'clock',
-      target: target(random, kiosks),
+      target: pickTarget(random, kiosks),
       seconds: random.int(-CLOCK_BACK_MAX_S, CLOCK_AHEAD_MAX_S),
     }),
   },
 };
 
 const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' | 'slow', FaultGenerator>> = {
-  isolate: { weight: 4, lastsMs: [500, 3_500], draw: (random, kiosks) => ({ kind: 'isolate', target: target(random, kiosks) }) },
+  isolate: { weight: 4, lastsMs: [500, 3_500], draw: (random, kiosks) => ({ kind: 'isolate', target: pickTarget(random, kiosks) }) },
   split: {
     weight: 2,
     lastsMs: [500, 3_000],
@@ -96,7 +96,7 @@ const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' |
     lastsMs: [500, 3_500],
     draw: (random, kiosks) => ({
       kind: 'one-way',
-      target: target(random, kiosks),
+      target: pickTarget(random, kiosks),
       others: random.chance(0.5) ? kiosks : kiosks.filter(() => random.chance(0.5)),
       direction: random.pick(['in', 'out'] as const),
     }),
@@ -104,12 +104,12 @@ const NETWORK_FAULTS: Readonly<Record<'isolate' | 'split' | 'one-way' | 'loss' |
   loss: {
     weight: 2,
     lastsMs: [800, 3_500],
-    draw: (random, kiosks) => ({ kind: 'loss', target: target(random, kiosks), share: random.int(5, 40) / 100 }),
+    draw: (random, kiosks) => ({ kind: 'loss', target: pickTarget(random, kiosks), share: random.int(5, 40) / 100 }),
   },
-  slow: { weight: 2, lastsMs: [800, 3_500], draw: (random, kiosks) => ({ kind: 'slow', target: target(random, kiosks) }) },
+  slow: { weight: 2, lastsMs: [800, 3_500], draw: (random, kiosks) => ({ kind: 'slow', target: pickTarget(random, kiosks) }) },
 };
 
-function target(random: Random, kiosks: readonly KioskId[]): Target {
+function pickTarget(random: Random, kiosks: readonly KioskId[]): Target {
   return random.chance(LEADER_CHANCE) ? 'leader' : random.pick(kiosks);
 }
 
@@ -117,7 +117,12 @@ function target(random: Random, kiosks: readonly KioskId[]): Target {
  * Draws the faults of a run. Faults of processes, faults of connections, and membership changes happen in parallel, each kind one after
  * another. The same seed on the same machine gives the same plan.
  */
-export function drawPlan(random: Random, kiosks: readonly KioskId[], capabilities: Capabilities, lengthMs: number): readonly PlannedFault[] {
+export function drawPlan(
+  random: Random,
+  kiosks: readonly KioskId[],
+  capabilities: Capabilities,
+  lengthMs: number,
+): readonly PlannedFault[] {
   const processes = Object.entries(PROCESS_FAULTS)
     .filter(([kind]) => (kind !== 'clock' || capabilities.clock) && (kind !== 'full-disk' || capabilities.smallDisk !== null))
     .map(([, weighted]) => weighted);
@@ -155,7 +160,7 @@ function subsets(kiosks: readonly KioskId[]): readonly (readonly KioskId[])[] {
   return [...without, ...without.map((side) => [first, ...side])];
 }
 
-/** Time in ms until the last fault has ended, and a little more. */
+/** Returns the length of a plan in ms, including the gap after its last fault. */
 export function computeDuration(plan: readonly PlannedFault[]): number {
   return Math.max(...plan.map(({ at, lastsMs }) => at + lastsMs)) + GAP_AFTER_CUT_MS;
 }
@@ -170,7 +175,7 @@ function drawSequence(
   const faults: PlannedFault[] = [];
   let at = random.int(...gapMs);
   while (at < lengthMs) {
-    const { draw, lastsMs } = weighted(random, choice);
+    const { draw, lastsMs } = pickWeighted(random, choice);
     const planned = { fault: draw(random, kiosks), at, lastsMs: random.int(...lastsMs) };
     faults.push(planned);
     at += planned.lastsMs + random.int(...gapMs);
@@ -178,7 +183,7 @@ function drawSequence(
   return faults;
 }
 
-function weighted(random: Random, choice: readonly FaultGenerator[]): FaultGenerator {
+function pickWeighted(random: Random, choice: readonly FaultGenerator[]): FaultGenerator {
   let left = random.next() * choice.reduce((sum, { weight }) => sum + weight, 0);
   for (const each of choice) {
     left -= each.weight;
@@ -187,7 +192,7 @@ function weighted(random: Random, choice: readonly FaultGenerator[]): FaultGener
   return choice.at(-1)!;
 }
 
-/** A line of plan.txt. */
+/** Returns a line of plan.txt. */
 export function describePlannedFault({ fault, at, lastsMs }: PlannedFault): string {
   return `${at} +${lastsMs} ${describeFault(fault)}`;
 }

@@ -8,21 +8,30 @@ import { Clock, findClockLibrary } from '../harness/clock';
 import { Connections } from '../harness/connections';
 import { Hosts } from '../harness/hosts';
 import { Site } from '../harness/site';
-import { aftermathOf, opened } from './finalLogs';
 import { check } from './checker';
-import { CONTESTED, runClients, ENDLESS } from './clients';
+import { CONTESTED, ENDLESS, runClients } from './clients';
 import { SmallDisk } from './disk';
 import { computeFigures, hasMajoritySold } from './figures';
+import { collectFinalLogs, waitUntilSelling } from './finalLogs';
 import { formatViolations } from './findings';
 import { Kiosks } from './kiosks';
 import { Nemesis } from './nemesis';
 import { Operator } from './operator';
-import { GAP_AFTER_CUT_MS, cuts, drawPlan, type FaultKind, computeDuration, type Capabilities, type PlannedFault, describePlannedFault } from './plan';
+import {
+  type Capabilities,
+  computeDuration,
+  cuts,
+  describePlannedFault,
+  drawPlan,
+  type FaultKind,
+  GAP_AFTER_CUT_MS,
+  type PlannedFault,
+} from './plan';
 import { now, Requester } from './requester';
 import { RESERVED } from './reserves/clients';
 import { reservesScenario } from './reserves/scenario';
 import { firstLine } from './sandbox';
-import { type ScenarioResult, type TestSite, type Scenario, until } from './scenario';
+import { type Scenario, type ScenarioResult, type TestSite, until } from './scenario';
 
 const SECOND_MS = 1_000;
 /** With fewer sales per planned second, a run proves nothing. */
@@ -35,10 +44,8 @@ const ROUNDS_MAX = 8;
 /** The kind of run. */
 export type RunMode =
   /** Random faults of all kinds for this long, with five kiosks, of which three are members at the beginning. */
-  | { readonly kind: 'drawn'; readonly seconds: number }
-  /**
-   * Minorities are cut off in one or both directions, and all kiosks are members. `most`: the highest number of cuts, drawn at random.
-   */
+  | { readonly kind: 'random'; readonly seconds: number }
+  /** All kiosks are members, and up to `most` minorities are cut off in turn, in one or both directions. */
   | { readonly kind: 'cuts'; readonly kiosks: number; readonly most: number }
   /** Three kiosks with reserves are cut off in turn, then all at once, and go on selling. */
   | { readonly kind: 'reserves' };
@@ -50,14 +57,14 @@ export interface RunOptions {
   readonly folder: string;
   /** The folder with the built programs. */
   readonly programs: string;
-  /** Why this run has no namespaces of its own; null if it has. */
-  readonly without: string | null;
+  /** The reason why this run has no namespaces of its own, or null if it has them. */
+  readonly whyNoSandbox: string | null;
 }
 
 export interface RunResult {
   readonly seed: number;
   readonly ok: boolean;
-  /** What went wrong; empty for nothing. */
+  /** What went wrong. It is empty if the run was clean. */
   readonly report: string;
   /** Faults that are not possible on this machine, and why. */
   readonly missing: readonly string[];
@@ -65,7 +72,7 @@ export interface RunResult {
   readonly figures: ScenarioResult['figures'];
 }
 
-/** Runs one site with clients and faults, from the founding to the check. */
+/** Runs one site with clients and faults, from its bootstrap to the final check. */
 export async function run(options: RunOptions): Promise<RunResult> {
   const { folder, programs, seed, mode } = options;
   const random = new Random(seed);
@@ -76,21 +83,22 @@ export async function run(options: RunOptions): Promise<RunResult> {
   const scenario = mode.kind === 'reserves' ? reservesScenario(random, ids, capabilities) : timedScenario(mode, random, ids, capabilities);
   await writeFile(path.join(folder, 'plan.txt'), `${scenario.plan.join('\n')}\n`);
   const specs = events.map(({ event, capacity, priceCents }) => `${event}=${capacity}:${priceCents}`);
-  const site = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
-  await site.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
-  if (hosts !== null) await site.placeOn(hosts);
+  const files = await new Site(folder, programs).createFiles({ name: 'nemesis', kiosks: size, members, events: specs });
+  await files.editSite((file) => ({ ...file, events: file.events.map((event, index) => ({ ...event, keep: events[index]!.keep })) }));
+  if (hosts !== null) await files.placeOn(hosts);
   const clocks = new Map<KioskId, Clock>();
   if (clockLibrary !== null) for (const id of ids) clocks.set(id, await Clock.make(clockLibrary, path.join(folder, `clock-${id}`)));
-  const kiosks = new Kiosks(site, ids, clocks);
-  const connections = new Connections(site);
+  const kiosks = new Kiosks(files, ids, clocks);
+  const connections = new Connections(files);
   const requester = new Requester(connections, path.join(folder, 'history.jsonl'));
   const operator = new Operator(ids, connections, requester, new Random(random.int(0, 2 ** 31)));
   const nemesis = new Nemesis({ kiosks, operator, requester, hosts, disk });
   try {
-    const stage: TestSite = { kiosks, operator, requester, connections, nemesis, history: requester.history };
+    const site: TestSite = { kiosks, operator, requester, connections, nemesis, history: requester.history };
     await kiosks.startAll();
-    const open = await opened(stage);
-    const { problems, figures } = open.ok ? await scenario.run(stage) : { problems: [open.why], figures: null };
+    const { problems, figures } = await waitUntilSelling(site)
+      .then(() => scenario.run(site))
+      .catch((error: Error) => ({ problems: [error.message], figures: null }));
     const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.died].join('\n');
     return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.done), figures };
   } finally {
@@ -112,31 +120,35 @@ function planSite(mode: RunMode): SitePlan {
   return mode.kind === 'cuts' ? { size: mode.kiosks, members: mode.kiosks, events } : { size: 5, members: 3, events };
 }
 
-/** Faults at planned times, and a check of linearizability. */
-function timedScenario(mode: Exclude<RunMode, { kind: 'reserves' }>, random: Random, ids: readonly KioskId[], capabilities: Capabilities): Scenario {
-  const plan = mode.kind === 'drawn' ? drawPlan(random, ids, capabilities, mode.seconds * SECOND_MS) : cuts(random, ids, mode.most);
-  const seconds = mode.kind === 'drawn' ? mode.seconds : computeDuration(plan) / SECOND_MS;
+/** Returns a scenario that injects faults at planned times, and then checks that the history is linearizable. */
+function timedScenario(
+  mode: Exclude<RunMode, { kind: 'reserves' }>,
+  random: Random,
+  ids: readonly KioskId[],
+  capabilities: Capabilities,
+): Scenario {
+  const plan = mode.kind === 'random' ? drawPlan(random, ids, capabilities, mode.seconds * SECOND_MS) : cuts(random, ids, mode.most);
+  const seconds = mode.kind === 'random' ? mode.seconds : computeDuration(plan) / SECOND_MS;
   return {
     plan: plan.map(describePlannedFault),
-    async run(stage) {
-      const { kiosks, requester, nemesis, history } = stage;
-      const least = { sold: seconds * MIN_SOLD_PER_S, confirmedShows: seconds * MIN_SHOWS_PER_S };
+    async run(site) {
+      const { kiosks, requester, nemesis, history } = site;
+      const minimums = { sold: seconds * MIN_SOLD_PER_S, confirmedShows: seconds * MIN_SHOWS_PER_S };
       const isEnough = () => {
         const { sold, confirmedShows } = computeFigures(history);
-        return sold >= least.sold && confirmedShows >= least.confirmedShows && checkFaultCount(plan, nemesis, seconds).length === 0;
+        return sold >= minimums.sold && confirmedShows >= minimums.confirmedShows && checkFaultCount(plan, nemesis, seconds).length === 0;
       };
       const disturb = async () => {
         for (let round = 0; round < ROUNDS_MAX; round += 1) {
-          await (mode.kind === 'cuts' ? runCuts(stage, plan) : nemesis.run(plan));
+          await (mode.kind === 'cuts' ? runCuts(site, plan) : nemesis.run(plan));
           if (isEnough() || nemesis.problems.length > 0) return;
         }
       };
       const clients = new AbortController();
       await Promise.all([runClients(ids, requester, random, clients.signal), disturb().finally(() => clients.abort())]);
-      const aftermath = await aftermathOf(stage);
+      const dumps = await collectFinalLogs(site);
       const problems = [...checkFaultCount(plan, nemesis, seconds)];
-      if (!aftermath.ok) return { problems: [aftermath.why, ...problems], figures: null };
-      const verdict = check({ history, dumps: aftermath.dumps, events: (await kiosks.site.readSite()).events }, least);
+      const verdict = check({ history, dumps, events: (await kiosks.site.readSite()).events }, minimums);
       problems.push(...formatViolations(verdict.violations), ...verdict.tooLittle.map((reason) => `TOO LITTLE ${reason}`));
       return { problems, figures: verdict.figures };
     },
@@ -150,12 +162,16 @@ interface Environment {
   readonly missing: readonly string[];
 }
 
-/** What is possible on this machine. Cuts need a separate network. */
-async function prepareEnvironment({ mode, folder, without }: RunOptions, random: Random, kiosks: readonly KioskId[]): Promise<Environment> {
+/** Sets up the network namespaces, the small disk and the fake clocks, as far as this machine allows. */
+async function prepareEnvironment(
+  { mode, folder, whyNoSandbox }: RunOptions,
+  random: Random,
+  kiosks: readonly KioskId[],
+): Promise<Environment> {
   const clockLibrary = mode.kind !== 'cuts' ? findClockLibrary() : null;
   const missing = mode.kind !== 'cuts' && clockLibrary === null ? ['clock jumps: libfaketime is not installed'] : [];
-  if (without !== null) {
-    return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${without}`] };
+  if (whyNoSandbox !== null) {
+    return { hosts: null, disk: null, clockLibrary, missing: [...missing, `faults of the network, and a full disk: ${whyNoSandbox}`] };
   }
   // The disk comes first, because a host only sees the mounts that existed when it was created.
   let disk: SmallDisk | null = null;
@@ -167,7 +183,7 @@ async function prepareEnvironment({ mode, folder, without }: RunOptions, random:
     });
   }
   const hosts = await openHosts(kiosks).catch((error: unknown) => {
-    if (mode.kind !== 'drawn') throw error;
+    if (mode.kind !== 'random') throw error;
     missing.push(`faults of the network: ${firstLine(error)}`);
     return null;
   });
@@ -182,26 +198,26 @@ async function openHosts(kiosks: readonly KioskId[]): Promise<Hosts> {
   return hosts;
 }
 
-/** Why there were too few faults; empty if there were enough. */
+/** Returns a message if too few faults were injected, and otherwise an empty list. */
 function checkFaultCount(plan: readonly PlannedFault[], { done }: Nemesis, seconds: number): readonly string[] {
   const count = [...done.values()].reduce((sum, times) => sum + times, 0);
-  const least = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
-  return count < least ? [`TOO LITTLE only ${count} faults were done, and ${least.toFixed(0)} are the least`] : [];
+  const minimums = Math.min(plan.length / 2, seconds * MIN_FAULTS_PER_S);
+  return count < minimums ? [`TOO LITTLE only ${count} faults were injected, but there must be ${minimums.toFixed(0)}`] : [];
 }
 
 /**
  * Makes one cut after the other. Each lasts at least its planned time, and until the majority has sold. That can take seconds: TCP doubles
  * its retransmission timeout during a cut, so links within the majority may still be silent from the cuts before.
  */
-async function runCuts(stage: TestSite, plan: readonly PlannedFault[]): Promise<void> {
+async function runCuts(site: TestSite, plan: readonly PlannedFault[]): Promise<void> {
   for (const { fault, lastsMs } of plan) {
     invariant(fault.kind === 'cut-off', 'a plan of cuts has another fault');
     await pause(GAP_AFTER_CUT_MS);
-    await stage.nemesis.during(fault, async () => {
+    await site.nemesis.during(fault, async () => {
       const start = now();
       await pause(lastsMs);
-      await until(stage, 'the majority has sold', () => hasMajoritySold(stage.history, fault.side, start));
+      await until(site, 'the majority has sold', () => hasMajoritySold(site.history, fault.side, start));
     });
-    if (stage.nemesis.problems.length > 0) return;
+    if (site.nemesis.problems.length > 0) return;
   }
 }

@@ -1,13 +1,13 @@
 import { output } from '../harness/process';
 
-/** Separate mounts, network and processes. The system removes them all when the first process ends, even after kill -9. */
+/** Creates namespaces for mounts, network and processes. The system removes them all when the first process ends, even after kill -9. */
 const UNSHARE = ['unshare', '--mount', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--propagation', 'private'];
-/** The same for users other than root, if the system allows them to make namespaces. */
+/** A user other than root also needs a user namespace, which the system may forbid. */
 const AS_USER = ['--user', '--map-root-user'];
 /** The folder in which iptables keeps its lock. */
 const RUN = '/run';
 
-/** The beginning of a command that runs in new namespaces, or why that is not possible. */
+/** The prefix that runs a command in new namespaces, or the reason why that is not possible. */
 export type Sandbox = { readonly ok: true; readonly command: readonly string[] } | { readonly ok: false; readonly why: string };
 
 export async function findSandbox(): Promise<Sandbox> {

@@ -45,7 +45,8 @@ export class Client {
       if (outcome.kind === 'ok') {
         sales.push(outcome.answer);
         if (random.chance(PRINTED)) await this.sendWithRetries(kiosk, this.printCall(outcome.answer));
-        if (random.chance(PRINTED_AGAIN)) await this.sendWithRetries(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
+        if (random.chance(PRINTED_AGAIN))
+          await this.sendWithRetries(this.somewhere(), this.printCall(random.pick(sales.slice(-REMEMBERED))));
       }
       await pause(random.int(...THINK_MS));
     }
