@@ -11,7 +11,7 @@ const CONFIRM_MS = 2_000;
 export const RETRY_MS = 2_000;
 
 /** The failures after which the page has certainly not reached a printer or a file. */
-const NO_PAPER: ReadonlySet<PrintReason> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
+const NO_PAPER: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'restarted']);
 
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
@@ -46,11 +46,10 @@ export class Confirmations {
 
   /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
   async releaseUnprintedClaims(): Promise<void> {
-    for (const job of this.jobs.in('failed')) {
-      if (job.reason === null || !NO_PAPER.has(job.reason)) continue;
+    for (const job of this.jobs.group('unreleased', hasUnusedClaim).list()) {
+      if (needsNetwork(this.deps, job.sale)) continue;
       const tickets = job.tickets.filter(({ copy }) => copy !== null);
       const missing = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
-      if (missing.length === 0 || needsNetwork(this.deps, job.sale)) continue;
       const response = await this.deps.execute({
         op: 'confirm',
         // The id is fixed, so that a retry can't release a later claim.
@@ -70,11 +69,11 @@ export class Confirmations {
   async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
-    const done = this.jobs.all.filter(({ id }) => this.since.has(id));
+    const done = this.jobs.in('done').filter(({ id }) => this.since.has(id));
     for (const id of new Set(done.map(({ sale }) => sale))) {
       if (needsNetwork(this.deps, id)) continue;
       const own = done.filter(({ sale }) => sale === id);
-      const waits = this.jobs.inProgress().some(({ sale }) => sale === id);
+      const waits = this.jobs.unfinished(id).length > 0;
       if (waits && own.every((job) => now - this.since.get(job.id)! < CONFIRM_MS)) continue;
       if (!(await this.confirm(id, own))) {
         this.retryAt = performance.now() + RETRY_MS;
@@ -103,6 +102,10 @@ export class Confirmations {
     this.deps.log(`tickets of sale ${id} could not be confirmed as printed: ${response.message}`);
     return true;
   }
+}
+
+function hasUnusedClaim(job: PrintJob): boolean {
+  return job.state === 'failed' && NO_PAPER.has(job.reason) && [job, ...job.tickets].some(({ copy }) => copy !== null);
 }
 
 function isRetryable({ reason }: Refusal): boolean {

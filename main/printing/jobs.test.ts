@@ -19,9 +19,9 @@ it('if saving an order of several pages fails half-way, none of them is queued, 
   await jobs.add([job(1)]);
   (await spyOnSync()).mockRejectedValueOnce(Object.assign(new Error('full'), { code: 'ENOSPC' }));
   await expect(jobs.add([job(2), job(3), job(4)])).rejects.toMatchObject({ said: { code: 'queue_unwritable' } });
-  for (const known of [jobs.all, (await new Records(folder, () => {}).load()).jobs])
+  for (const known of [jobs.all.list(), (await new Records(folder, () => {}).load()).jobs])
     expect(known.map(({ id }) => id)).toEqual(['qk-1-a-1']);
-  expect(jobs.inProgress().map(({ id }) => id)).toEqual(['qk-1-a-1']);
+  expect(jobs.unfinished('2.1').map(({ id }) => id)).toEqual(['qk-1-a-1']);
 });
 
 it('damage does not bring back the claim of a page that was sent since, which the queue would take back', async () => {

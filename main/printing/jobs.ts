@@ -1,10 +1,53 @@
-import { isInProgress, type PrintState } from '../../shared/api/printing';
+import { isInProgress, needsClerk, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import type { PrintJob, Records } from './records';
 
-/** The jobs of a print queue, oldest first. A job is changed on disk before it is changed in memory. */
+/** The jobs that meet a condition, by sale, in the order in which the sales joined the group. `Jobs` keeps it up to date. */
+export class JobGroup {
+  readonly sales = new Map<string, readonly PrintJob[]>();
+  /** The number of jobs. */
+  size = 0;
+  private cursor = this.sales.values();
+
+  constructor(private readonly includes: (job: PrintJob) => boolean) {}
+
+  update(sale: string, all: readonly PrintJob[]): void {
+    const jobs = all.filter(this.includes);
+    this.size += jobs.length - (this.sales.get(sale)?.length ?? 0);
+    if (jobs.length > 0) this.sales.set(sale, jobs);
+    else this.sales.delete(sale);
+  }
+
+  /** Returns the jobs of the first sales. It stops at the sale with which it has `count` jobs. */
+  list(count = Number.POSITIVE_INFINITY): readonly PrintJob[] {
+    const found: PrintJob[] = [];
+    for (const jobs of this.sales.values()) if (found.push(...jobs) >= count) break;
+    return found;
+  }
+
+  /** Returns the jobs of up to `count` sales. Each call continues where the last one ended, and starts over after the last sale. */
+  next(count: number): readonly PrintJob[] {
+    const found: (readonly PrintJob[])[] = [];
+    while (found.length < Math.min(count, this.sales.size)) {
+      const { done, value } = this.cursor.next();
+      if (done) this.cursor = this.sales.values();
+      else found.push(value);
+    }
+    return found.flat();
+  }
+}
+
+/**
+ * The jobs of a print queue. A job is changed on disk before it is changed in memory. Thousands may wait while a printer is off, so they
+ * are found by their sale or through a group, and a change touches only the jobs of one sale.
+ */
 export class Jobs {
-  private jobs: readonly PrintJob[];
+  /** The printers of all jobs since the start. */
+  readonly printers = new Set<string | null>();
+  private readonly groups = new Map<string, JobGroup>();
+  readonly all = new JobGroup(() => true);
+  readonly inProgress = this.group('in progress', isInProgress);
+  readonly needClerk = this.group('need a clerk', needsClerk);
   /** Jobs that have been added but are not durable yet. */
   private unsaved: readonly PrintJob[] = [];
   private last: Promise<unknown> = Promise.resolve();
@@ -14,25 +57,36 @@ export class Jobs {
     kept: readonly PrintJob[],
     private readonly onChange: () => void,
   ) {
-    this.jobs = kept.map(afterRestart);
+    this.append(kept.map(afterRestart));
   }
 
-  /** All jobs. The array is replaced whenever a job changes, so it can be compared by identity. */
-  get all(): readonly PrintJob[] {
-    return this.jobs;
+  /** Returns the group with this name, and creates it on first use. A name must always come with the same condition. */
+  group(name: string, includes: (job: PrintJob) => boolean): JobGroup {
+    let group = this.groups.get(name);
+    if (group === undefined) {
+      group = new JobGroup(includes);
+      for (const [sale, jobs] of this.all.sales) group.update(sale, jobs);
+      this.groups.set(name, group);
+    }
+    return group;
   }
 
-  get(id: string): PrintJob | undefined {
-    return this.jobs.find((job) => job.id === id);
+  ofSale(sale: string): readonly PrintJob[] {
+    return this.all.sales.get(sale) ?? [];
   }
 
   in(...states: readonly PrintState[]): readonly PrintJob[] {
-    return this.jobs.filter(({ state }) => states.includes(state));
+    return this.group(states.join(), ({ state }) => states.includes(state)).list();
   }
 
-  /** Returns the unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
-  inProgress(): readonly PrintJob[] {
-    return [...this.jobs.filter(isInProgress), ...this.unsaved];
+  /** Whether any job is in progress or still being saved. */
+  get areBusy(): boolean {
+    return this.inProgress.size + this.unsaved.length > 0;
+  }
+
+  /** Returns a sale's unfinished jobs, including those that are still being saved. Their tickets can't be queued a second time. */
+  unfinished(sale: string): readonly PrintJob[] {
+    return [...this.ofSale(sale).filter(isInProgress), ...this.unsaved.filter((job) => job.sale === sale)];
   }
 
   /** Resolves once the jobs are durable. @throws Error with a message for the clerk */
@@ -40,7 +94,7 @@ export class Jobs {
     this.unsaved = [...this.unsaved, ...jobs];
     try {
       await this.records.add(jobs);
-      this.jobs = [...this.jobs, ...jobs];
+      this.append(jobs);
     } finally {
       this.unsaved = this.unsaved.filter((job) => !jobs.includes(job));
     }
@@ -50,24 +104,41 @@ export class Jobs {
   /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
   set(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
     return this.inTurn(async () => {
-      const known = this.get(job.id);
+      const known = this.ofSale(job.sale).find(({ id }) => id === job.id);
       if (known === undefined) return { ...job, ...change };
       const now = { ...known, ...change };
       await this.records.save(now);
-      this.jobs = this.jobs.map((one) => (one.id === job.id ? now : one));
+      this.store(
+        job.sale,
+        this.ofSale(job.sale).map((one) => (one.id === job.id ? now : one)),
+      );
       this.onChange();
       return now;
     });
   }
 
   async remove(job: PrintJob): Promise<void> {
-    this.jobs = this.jobs.filter(({ id }) => id !== job.id);
+    this.store(
+      job.sale,
+      this.ofSale(job.sale).filter(({ id }) => id !== job.id),
+    );
     await this.removeFromDisk(job).finally(this.onChange);
   }
 
   /** Removes the job from the disk. It stays visible until the kiosk stops. */
   removeFromDisk(job: PrintJob): Promise<void> {
     return this.inTurn(() => this.records.remove(job.id));
+  }
+
+  private append(jobs: readonly PrintJob[]): void {
+    for (const job of jobs) {
+      this.printers.add(job.printer);
+      this.store(job.sale, [...this.ofSale(job.sale), job]);
+    }
+  }
+
+  private store(sale: string, jobs: readonly PrintJob[]): void {
+    for (const group of [this.all, ...this.groups.values()]) group.update(sale, jobs);
   }
 
   /** Runs changes one after another. */

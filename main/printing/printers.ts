@@ -53,7 +53,9 @@ export class Printers {
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
     const printers = this.found.map((printer) => (this.responding ? printer : { ...printer, state: 'unreachable' as const, detail: null }));
-    for (const name of new Set([choice.printer, ...this.jobs.all.filter(({ state }) => state !== 'done').map(({ printer }) => printer)])) {
+    const hasJobs = (name: string | null) =>
+      this.jobs.group(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
+    for (const name of [choice.printer, ...[...this.jobs.printers].filter(hasJobs)]) {
       if (name === null || printers.some((printer) => printer.name === name)) continue;
       printers.push({ name, label: name, isDefault: false, state: this.responding ? 'none' : 'unreachable', detail: null });
     }

@@ -160,6 +160,37 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
   expect(Math.max(...rounds.map(({ length }) => length))).toBe(50);
 });
 
+it.each([false, true])('an order costs the same work, however many jobs are waiting (offline: %s)', async (offline) => {
+  const measure = async (backlog: number) => {
+    let reads = 0;
+    const count = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
+    const jobs = Array.from({ length: backlog }, (_, index) => ({ ...queuedJob(1), sale: `${index}.2`, state: 'unknown' as const }));
+    const printers = vi.fn(async () => []);
+    const { sale } = new Log(1);
+    const queue = new PrintQueue({
+      saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(count), choice: null },
+      spooler: { printers, find: async () => null },
+      sale: () => ++reads && sale,
+      isOffline: () => offline,
+      log: expect.unreachable,
+    } as never);
+    const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'ticket' });
+    await Promise.all(jobs.map((_, index) => add(`${index}.3`)));
+    await vi.waitFor(() => expect(printers.mock.calls.length).toBeGreaterThan(2), WAIT);
+    await queue.end();
+    reads = 0;
+    await add('1.1');
+    // The queue has ended, so this is its only round.
+    // biome-ignore lint/complexity/useLiteralKeys: the method is private
+    await queue['work']();
+    const { jobs: listed, ...counts } = queue.view();
+    expect(counts).toMatchObject({ needClerk: backlog, inProgress: backlog + 1, blockedSales: offline ? backlog + 1 : 0 });
+    expect(listed.at(-1)!.sale).toBe('1.1');
+    return { reads, listed: listed.length };
+  };
+  expect(await measure(900)).toEqual(await measure(300));
+});
+
 describe('the print queue of a kiosk that is cut off', () => {
   let folder: string;
   let log: Log;

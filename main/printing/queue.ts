@@ -1,5 +1,14 @@
 import { randomBytes } from 'node:crypto';
-import { needsClerk, type Paper, type PrintChoice, type PrintDecision, type PrintQueueView } from '../../shared/api/printing';
+import { isDeepStrictEqual } from 'node:util';
+import {
+  isInProgress,
+  JOBS_LISTED_MAX,
+  needsClerk,
+  type Paper,
+  type PrintChoice,
+  type PrintDecision,
+  type PrintQueueView,
+} from '../../shared/api/printing';
 import { appError, describeError, localized } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { Confirmations, RETRY_MS } from './confirmations';
@@ -16,8 +25,10 @@ const IDLE_MS = 5_000;
 const TICKETS_PER_JOB: Readonly<Record<Paper, number>> = { ticket: 1, a4: 4 };
 /** Printed jobs that stay visible. */
 const DONE_SHOWN = 20;
-/** How many waiting jobs are checked against their sales in one round. If there are more, later rounds continue with the rest. */
-const PRUNED_PER_ROUND = 50;
+/** All jobs of this many of the latest orders are in the view, because a clerk may be watching them. */
+const ORDERS_SHOWN = 10;
+/** The number of sales whose waiting jobs are checked in one round. If there are more, later rounds continue with the rest. */
+const CHECKED_PER_ROUND = 50;
 const ID_BYTES = 8;
 
 /**
@@ -33,8 +44,9 @@ export class PrintQueue {
   private readonly confirmations: Confirmations;
   private choice: PrintChoice | null;
   private version = 0;
-  private shown: { readonly jobs: readonly PrintJob[]; readonly text: string } | null = null;
-  private pruneFrom = 0;
+  private published: Omit<PrintQueueView, 'version'> | null = null;
+  /** The sales of the latest orders. */
+  private ordered: readonly string[] = [];
   private timer: NodeJS.Timeout | null = null;
   private working: Promise<void> | null = null;
   private again = false;
@@ -58,6 +70,16 @@ export class PrintQueue {
     return { version: this.version, ...this.current() };
   }
 
+  /** Finds a job, also if it is not in the view. It reads all jobs, so it is meant for a clerk's decisions only. */
+  find(id: string): PrintJob | undefined {
+    return this.jobs.all.list().find((job) => job.id === id);
+  }
+
+  /** Returns all jobs of a sale, also if they are not in the view. */
+  ofSale(sale: string): readonly PrintJob[] {
+    return this.jobs.ofSale(sale);
+  }
+
   /** Calls the listener with each new view, and returns a function that unsubscribes it. */
   subscribe(listener: (view: PrintQueueView) => void): () => void {
     this.listeners.add(listener);
@@ -66,7 +88,7 @@ export class PrintQueue {
 
   /** Calls `wake` if the queue has not run yet or has unfinished work. An idle queue need not poll the spooler after each sale. */
   resume(): void {
-    if (this.version === 0 || this.confirmations.areDue || this.jobs.all.some(({ state }) => state !== 'done')) this.wake();
+    if (this.version === 0 || this.confirmations.areDue || this.jobs.areBusy || this.jobs.needClerk.size > 0) this.wake();
   }
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
@@ -80,7 +102,7 @@ export class PrintQueue {
     this.working = this.work().finally(() => {
       this.working = null;
       if (this.ended) return;
-      const soon = this.again ? 0 : this.jobs.inProgress().length > 0 ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
+      const soon = this.again ? 0 : this.jobs.areBusy ? BUSY_MS : this.confirmations.areDue ? RETRY_MS : IDLE_MS;
       this.again = false;
       this.timer = setTimeout(() => this.wake(), soon);
     });
@@ -95,7 +117,7 @@ export class PrintQueue {
     const named = receipt ? [] : (tickets ?? sale.items.flatMap(({ event, tickets: own }) => own.map((number) => ({ event, number }))));
     // A ticket that is named twice would get two originals.
     const wanted = named.filter((ticket, index) => !includesTicket(named.slice(0, index), ticket));
-    const busy = this.jobs.inProgress().filter((job) => job.sale === sale.sale);
+    const busy = this.jobs.unfinished(sale.sale);
     if (receipt && busy.some(({ kind }) => kind === 'receipt')) throw appError('receipt_under_way', sale.sale);
     if (busy.some(({ tickets: own }) => own.some((ticket) => includesTicket(wanted, ticket)))) throw appError('print_under_way', sale.sale);
     const size = printer === null ? Math.max(1, wanted.length) : TICKETS_PER_JOB[paper];
@@ -121,15 +143,12 @@ export class PrintQueue {
       tickets: part.map(({ event, number }) => ({ event, number, copy: null })),
     }));
     if (receipt) jobs.push({ ...base, id: order, kind: 'receipt', tickets: [], copy: null });
+    this.ordered = [...this.ordered, sale.sale].slice(-ORDERS_SHOWN);
     await this.jobs.add(jobs);
     // Printing these tickets again supersedes their earlier failed or unknown jobs.
-    const superseded = this.jobs.all.filter(
-      (job) =>
-        job.kind === 'tickets' &&
-        needsClerk(job) &&
-        job.sale === sale.sale &&
-        job.tickets.every((ticket) => includesTicket(wanted, ticket)),
-    );
+    const superseded = this.jobs
+      .ofSale(sale.sale)
+      .filter((job) => job.kind === 'tickets' && needsClerk(job) && job.tickets.every((ticket) => includesTicket(wanted, ticket)));
     for (const job of superseded) await this.remove(job);
     this.wake();
     return jobs.map(({ id }) => id);
@@ -154,7 +173,7 @@ export class PrintQueue {
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
   async finish(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
-    while (this.jobs.inProgress().length > 0 && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
+    while (this.jobs.areBusy && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, BUSY_MS));
     await this.end();
   }
 
@@ -166,7 +185,7 @@ export class PrintQueue {
   }
 
   private async execute(id: string, decision: PrintDecision): Promise<void> {
-    const job = this.jobs.get(id);
+    const job = this.find(id);
     if (job === undefined) throw appError('print_gone');
     switch (decision) {
       case 'copy':
@@ -184,8 +203,9 @@ export class PrintQueue {
   private async work(): Promise<void> {
     try {
       await this.printers.refresh();
-      await this.pollSpooler();
-      await this.prune();
+      const waiting = this.jobs.group('waiting', isWaiting).next(CHECKED_PER_ROUND);
+      await this.pollSpooler([...this.jobs.in('submitted', 'printing'), ...waiting.filter(({ state }) => state === 'unknown')]);
+      await this.prune(waiting);
       await this.confirmations.releaseUnprintedClaims();
       await this.confirmations.flush();
       await this.send();
@@ -196,8 +216,7 @@ export class PrintQueue {
   }
 
   /** Asks the spooler about the jobs that it should have. A spooler that hangs is not asked again in the same round. */
-  private async pollSpooler(): Promise<void> {
-    const spooled = this.jobs.in('submitted', 'printing', 'unknown');
+  private async pollSpooler(spooled: readonly PrintJob[]): Promise<void> {
     for (const job of spooled) if (job.printer === null) await this.checkFile(job);
     for (const printer of new Set(spooled.map((job) => job.printer))) {
       if (printer === null || !this.printers.isSpoolerResponding) continue;
@@ -231,14 +250,17 @@ export class PrintQueue {
     await this.confirmations.add(job);
   }
 
-  /** Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. */
-  private async prune(): Promise<void> {
-    const waiting = this.jobs.all.filter((job) => needsClerk(job) || job.state === 'queued');
-    const from = this.pruneFrom < waiting.length ? this.pruneFrom : 0;
-    this.pruneFrom = from + PRUNED_PER_ROUND;
-    const next = this.printersWithQueuedJobs().flatMap((printer) => this.nextGroup(printer));
-    for (const job of new Set([...waiting.slice(from, this.pruneFrom), ...next])) {
+  /**
+   * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. It checks the sales of
+   * these jobs, and those that are printed next.
+   */
+  private async prune(waiting: readonly PrintJob[]): Promise<void> {
+    const next = [...this.jobs.printers].flatMap((printer) => this.nextGroup(printer));
+    const sales = new Set([...waiting, ...next].map(({ sale }) => sale));
+    for (const job of [...sales].flatMap((sale) => this.ofSale(sale).filter(isWaiting))) {
       const sale = this.deps.sale(job.sale);
+      // A sale in the ledger needs no majority.
+      if (sale?.unreported && job.reason === 'no_majority') await this.jobs.set(job, { reason: null });
       if (sale === null || job.kind === 'receipt') continue;
       const isDone = needsClerk(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isDone(sale, ticket));
@@ -251,23 +273,27 @@ export class PrintQueue {
 
   /** Sends each printer as many pages as it can take. */
   private async send(): Promise<void> {
-    for (const job of this.jobs.in('queued'))
-      if (job.reason === null && needsNetwork(this.deps, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
+    for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
+      if (needsNetwork(this.deps, job.sale)) await this.jobs.set(job, { reason: 'no_majority' });
     await this.renderAndSubmit(await this.claims.retry());
-    for (const printer of this.printersWithQueuedJobs()) {
+    for (const printer of this.jobs.printers) {
       if (this.claims.isWaiting) return;
       const group = this.nextGroup(printer);
       if (group.length > 0) await this.sendGroup(group);
     }
   }
 
-  private printersWithQueuedJobs(): readonly (string | null)[] {
-    return [...new Set(this.jobs.in('queued').map((job) => job.printer))];
+  /** Returns the queued jobs that are not known to wait for a majority. */
+  private unblockedJobs(): readonly PrintJob[] {
+    return this.jobs.group('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
   }
 
   /** The oldest jobs of one sale that this printer can take now. */
   private nextGroup(printer: string | null): readonly PrintJob[] {
-    const queued = this.jobs.in('queued').filter((job) => job.printer === printer && !needsNetwork(this.deps, job.sale));
+    // A job stays in this group while it is being claimed, so it keeps its place if the claim fails.
+    const own = this.jobs.group(`in progress at ${JSON.stringify(printer)}`, (job) => job.printer === printer && isInProgress(job));
+    const oldest = this.deps.isOffline() ? this.unblockedJobs() : own.list(this.jobs.in('rendering', 'submitted', 'printing').length + 1);
+    const queued = oldest.filter((job) => job.state === 'queued' && job.printer === printer && !needsNetwork(this.deps, job.sale));
     const [first] = queued;
     if (first === undefined) return [];
     const room = this.printers.freeCapacity(printer);
@@ -357,15 +383,29 @@ export class PrintQueue {
 
   private current(): Omit<PrintQueueView, 'version'> {
     const choice = this.choice ?? this.printers.defaultChoice();
-    return { jobs: this.jobs.all, printers: this.printers.list(choice), choice };
+    const { needClerk, inProgress } = this.jobs;
+    const listed = [...needClerk.list(JOBS_LISTED_MAX), ...inProgress.list(JOBS_LISTED_MAX), ...this.jobs.in('done')];
+    const sales = new Set([...listed.map(({ sale }) => sale), ...this.ordered]);
+    return {
+      jobs: [...sales].flatMap((sale) => this.ofSale(sale)).sort((a, b) => a.at - b.at),
+      needClerk: needClerk.size,
+      inProgress: inProgress.size,
+      blockedSales: this.jobs.group('blocked', ({ reason }) => reason === 'no_majority').sales.size,
+      printers: this.printers.list(choice),
+      choice,
+    };
   }
 
   private publish(): void {
     const view = this.current();
-    const text = JSON.stringify([view.printers, view.choice]);
-    if (view.jobs === this.shown?.jobs && text === this.shown.text) return;
-    this.shown = { jobs: view.jobs, text };
+    if (isDeepStrictEqual(view, this.published)) return;
+    this.published = view;
     this.version += 1;
     for (const listener of this.listeners) listener({ version: this.version, ...view });
   }
+}
+
+/** Reports whether a job waits for its printer or for a clerk, which may take hours. */
+function isWaiting(job: PrintJob): boolean {
+  return job.state === 'queued' || needsClerk(job);
 }

@@ -19,7 +19,11 @@ function openKiosk() {
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
   const kiosk = { service: { view: () => view, sale, subscribe }, unprinted: { list: () => ['own', 'other'].map(sale) } };
-  const open = new OpenSales(kiosk as never, { view: () => ({ jobs }), subscribe } as never, () => {});
+  const open = new OpenSales(
+    kiosk as never,
+    { view: () => ({ jobs }), ofSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,
+    () => {},
+  );
   const listedAfter = (ms = 1_000) => {
     subscribe.mock.calls[0]![0]();
     vi.advanceTimersByTime(ms);

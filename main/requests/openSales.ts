@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ElsewhereSale, OpenSalesView } from '../../shared/api/ipc';
-import { isInProgress, needsClerk, type PrintJobView } from '../../shared/api/printing';
+import { isInProgress, needsClerk } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
@@ -22,7 +22,7 @@ export class OpenSales {
 
   constructor(
     private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprinted'>,
-    private readonly queue: Pick<PrintQueue, 'view' | 'subscribe'>,
+    private readonly queue: Pick<PrintQueue, 'view' | 'ofSale' | 'subscribe'>,
     private readonly onChange: () => void,
   ) {
     kiosk.service.subscribe(() => this.refreshSoon());
@@ -41,13 +41,11 @@ export class OpenSales {
   private refresh(): void {
     this.timer = undefined;
     const view = this.kiosk.service.view();
-    const jobs = this.queue.view().jobs.filter(({ kind }) => kind === 'tickets');
-    const inQueue = new Set(jobs.map(({ sale }) => sale));
-    const failed = [...new Set(jobs.filter(needsClerk).map(({ sale }) => sale))].slice(-UNPRINTED_LISTED_MAX);
-    const logged = this.kiosk.unprinted.list().filter(({ sale }) => !inQueue.has(sale) || this.isOpen(sale, jobs));
+    const failed = new Set(this.queue.view().jobs.flatMap((job) => (job.kind === 'tickets' && needsClerk(job) ? [job.sale] : [])));
+    const logged = this.kiosk.unprinted.list().filter(({ sale }) => this.queue.ofSale(sale).length === 0 || this.isOpen(sale));
     // The index knows nothing of prints that failed here, or of sales that only the ledger has.
     const local = [...failed, ...(view.reserve?.unreported.toReversed() ?? [])]
-      .filter((id) => this.isOpen(id, jobs))
+      .filter((id) => this.isOpen(id))
       .map((id) => this.kiosk.service.sale(id)!)
       .map(({ sale, requestId, kiosk }) => ({ sale, requestId, kiosk }));
     const own = new Map([...local, ...logged.filter(({ kiosk }) => kiosk === view.kiosk.id)].map((ref) => [ref.sale, ref]));
@@ -62,10 +60,10 @@ export class OpenSales {
   }
 
   /** Whether a print of this sale waits for the clerk's decision, or a valid ticket of it is neither printed nor being printed here. */
-  private isOpen(id: string, allJobs: readonly PrintJobView[]): boolean {
+  private isOpen(id: string): boolean {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
-    const jobs = allJobs.filter((job) => job.sale === id);
+    const jobs = this.queue.ofSale(id).filter(({ kind }) => kind === 'tickets');
     if (jobs.some(needsClerk)) return true;
     const queued = jobs.filter((job) => isInProgress(job) || job.state === 'done').flatMap(({ tickets }) => tickets);
     return sale.items.some(

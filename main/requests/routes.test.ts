@@ -17,6 +17,10 @@ const ITEMS = [{ event: 'match', tickets: [1, 2], printed: [0, 1] }];
 const CLAIMED = [{ event: 'match', number: 2 }];
 const TICKETS = '/data/tickets/sale.pdf';
 const JOB = { sale: '2.1', kind: 'tickets', tickets: CLAIMED, file: TICKETS };
+const JOBS = [
+  { ...JOB, id: 'own', clerk: 'ann' },
+  { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
+];
 
 type Session = Pick<SessionView, 'state' | 'clerk'>;
 
@@ -48,14 +52,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain'): RouteTable {
           ['ann void', 'bob buy', 'bob void'].filter((action) => isVisible(...action.split(' '))),
       },
     },
-    queue: {
-      view: () => ({
-        jobs: [
-          { ...JOB, id: 'own', clerk: 'ann' },
-          { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
-        ],
-      }),
-    },
+    queue: { view: () => ({ jobs: JOBS }), find: (id: string) => JOBS.find((job) => job.id === id) },
     desktop: { openPath: electron.openPath },
     mode,
   } as unknown as RouteDeps;

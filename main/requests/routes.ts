@@ -212,7 +212,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     /** A clerk's decision about a job in the queue. */
     printAnswer: route(
       ({ id, answer: response }) => {
-        const job = queue.view().jobs.find((other) => other.id === id);
+        const job = queue.find(id);
         // Clerks may always finish their own failed print.
         return response === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
           ? printAccess(job.sale, job.tickets, job.kind === 'receipt')

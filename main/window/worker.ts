@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { IpcReply, Update, WindowMode } from '../../shared/api/ipc';
-import { chosenPrinter, isInProgress } from '../../shared/api/printing';
+import { chosenPrinter } from '../../shared/api/printing';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Catalogue } from '../../shared/i18n/catalogue';
@@ -193,9 +193,9 @@ function publishQueue(queue: PrintQueue): void {
     timer = undefined;
     void publisher.publish('printQueue');
   };
-  queue.subscribe(({ jobs }) => {
+  queue.subscribe((view) => {
     const before = inFlight;
-    inFlight = jobs.filter(isInProgress).length;
+    inFlight = view.inProgress;
     if (inFlight === 0 || inFlight !== before) publish();
     else timer ??= setTimeout(publish, VIEW_MS);
   });

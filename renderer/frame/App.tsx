@@ -200,7 +200,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   const notices: readonly NoticeItem[] = [
     ...stateNotices(view, fresh, screens.includes('kiosks') && findBlockedReason(view, change) === null ? readmit : null),
     ...reports,
-    ...unprintableNotices(view, queue?.jobs ?? []),
+    ...unprintableNotices(view, queue?.blockedSales ?? 0),
     ...openNotices(open),
     ...(hasNoClerks(view) ? [{ id: 'set-up', kind: 'note', title: messages.setUp.strip } as const] : []),
   ];

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import type { PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { notesText, openNotices, unprintableNotices } from './notices';
 
@@ -21,11 +20,9 @@ it('puts the most important note first, and tells of a replaced sale only if the
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {
   const view = (offline: boolean) => ({ connection: 'cut_off', reserve: { alone: offline } }) as KioskView;
-  const job = (sale: string, reason: PrintJobView['reason']) => ({ sale, reason }) as PrintJobView;
-  const jobs = [job('5.1', 'no_majority'), job('5.1', 'no_majority'), job('6.1', 'no_majority'), job('4.1001', null)];
-  expect(unprintableNotices(view(true), jobs)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
-  expect(unprintableNotices(view(true), jobs.slice(3))).toEqual([]);
-  expect(unprintableNotices(view(false), jobs)).toEqual([]);
+  expect(unprintableNotices(view(true), 2)).toMatchObject([{ title: '2 sales can’t be printed here now' }]);
+  expect(unprintableNotices(view(true), 0)).toEqual([]);
+  expect(unprintableNotices(view(false), 2)).toEqual([]);
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { PrintJobView } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { Note, OwnReserve } from '../../shared/domain/reserves';
 import { describeNote } from '../../shared/i18n/reserveText';
@@ -91,10 +90,9 @@ function offlineNotice(view: KioskView): NoticeItem {
 }
 
 /** An offline kiosk keeps printing, but skips sales from before the outage. This notice makes sure that the clerk notices them. */
-export function unprintableNotices(view: KioskView, jobs: readonly PrintJobView[]): readonly NoticeItem[] {
-  const { size } = new Set(jobs.filter(({ reason }) => reason === 'no_majority').map(({ sale }) => sale));
-  if (size === 0 || !isOffline(view)) return [];
-  return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(size), text: messages.reserve.unprintableText }];
+export function unprintableNotices(view: KioskView, sales: number): readonly NoticeItem[] {
+  if (sales === 0 || !isOffline(view)) return [];
+  return [{ id: 'unprintable', kind: 'waiting', title: messages.reserve.unprintable(sales), text: messages.reserve.unprintableText }];
 }
 
 /** The notes of a report as sentences. Those with one cause, such as a new price, share a sentence. */

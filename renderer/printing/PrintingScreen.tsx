@@ -1,7 +1,7 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ElsewhereSale } from '../../shared/api/ipc';
-import { isInProgress, needsClerk, PAPERS, type PrintQueueView } from '../../shared/api/printing';
+import { isInProgress, JOBS_LISTED_MAX, needsClerk, PAPERS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
 import { UnprintedRow } from '../features/UnprintedRow';
@@ -10,9 +10,6 @@ import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
 import { Segmented, toOptions } from '../ui/fields';
 import { PrintJobRow, printerName } from './PrintJobRow';
-
-/** The most jobs that a list draws. Hundreds may wait while a printer is off, and each sale redraws the list. */
-const ROWS_MAX = 50;
 
 interface PrintingScreenProps {
   readonly view: KioskView;
@@ -29,21 +26,21 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
   const left = unprinted.filter(({ sale }) => !asks.some((job) => job.sale === sale));
   const underWay = queue.jobs.filter(isInProgress);
   const done = queue.jobs.filter(({ state }) => state === 'done').reverse();
-  const rows = (jobs: typeof queue.jobs) => (
+  const rows = (jobs: typeof queue.jobs, total: number) => (
     <>
-      {jobs.slice(0, ROWS_MAX).map((job) => (
+      {jobs.slice(0, JOBS_LISTED_MAX).map((job) => (
         <PrintJobRow key={job.id} job={job} view={view} printers={queue.printers} />
       ))}
-      {jobs.length > ROWS_MAX && <li className="quiet">{messages.log.more(jobs.length - ROWS_MAX)}</li>}
+      {total > JOBS_LISTED_MAX && <li className="quiet">{messages.log.more(total - JOBS_LISTED_MAX)}</li>}
     </>
   );
   return (
     <div className="printing-screen">
       <h2>{messages.nav.printing}</h2>
-      {asks.length > 0 && <Part title={messages.print.asks}>{rows(asks)}</Part>}
+      {asks.length > 0 && <Part title={messages.print.asks}>{rows(asks, queue.needClerk)}</Part>}
       <Printers queue={queue} />
       {asks.length + underWay.length + left.length + elsewhere.length === 0 && <p className="open-none">{messages.print.none}</p>}
-      {underWay.length > 0 && <Part title={messages.print.underWay}>{rows(underWay)}</Part>}
+      {underWay.length > 0 && <Part title={messages.print.underWay}>{rows(underWay, queue.inProgress)}</Part>}
       {left.length > 0 && (
         <Part title={messages.openSales.unprintedTitle}>
           {left.map(({ sale }) => (
@@ -58,7 +55,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
           ))}
         </Part>
       )}
-      {done.length > 0 && <Part title={messages.print.finished}>{rows(done)}</Part>}
+      {done.length > 0 && <Part title={messages.print.finished}>{rows(done, done.length)}</Part>}
     </div>
   );
 }

@@ -94,11 +94,19 @@ export interface PrintChoice {
   readonly paper: Paper;
 }
 
+/** A list on the screen has at most this many jobs. Thousands may wait while a printer is off. */
+export const JOBS_LISTED_MAX = 50;
+
 /** The print queue and the printers. The version increases with each change. */
 export interface PrintQueueView {
   readonly version: number;
-  /** Oldest first, including some that are done. */
+  /** The jobs of the sales that a screen can list, and of the latest orders, oldest first. Some of them are done. */
   readonly jobs: readonly PrintJobView[];
+  /** The numbers of all jobs that need a clerk or are in progress, including those that are not in `jobs`. */
+  readonly needClerk: number;
+  readonly inProgress: number;
+  /** The number of sales with a job that waits for a majority. */
+  readonly blockedSales: number;
   /** "PDF to a folder" comes last. */
   readonly printers: readonly PrinterView[];
   readonly choice: PrintChoice;

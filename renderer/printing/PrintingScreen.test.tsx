@@ -1,0 +1,21 @@
+import { QueryClientProvider } from '@tanstack/react-query';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, it, vi } from 'vitest';
+import type { PrintQueueView } from '../../shared/api/printing';
+import { queryClient } from '../api/queries';
+import { messages } from '../messages';
+import { PrintingScreen } from './PrintingScreen';
+
+vi.mock('./PrintJobRow', () => ({ PrintJobRow: () => <li data-job="" /> }));
+
+it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {
+  const jobs = Array.from({ length: 120 }, (_, id) => ({ id, state: id % 2 === 0 ? 'queued' : 'failed' }));
+  const queue = { jobs, inProgress: 700, needClerk: 60, printers: [], choice: {} } as unknown as PrintQueueView;
+  const html = renderToStaticMarkup(
+    <QueryClientProvider client={queryClient}>
+      <PrintingScreen view={{} as never} queue={queue} unprinted={[]} elsewhere={[]} onPrint={() => {}} />
+    </QueryClientProvider>,
+  );
+  expect(html.match(/data-job/g)).toHaveLength(100);
+  for (const hidden of [650, 10]) expect(html).toContain(`>${messages.log.more(hidden)}<`);
+});
