@@ -4,13 +4,14 @@ import type { SaleView } from '../../shared/api/service';
 import type { Command } from '../../shared/commands';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
+import { refunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, event } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
 import { Reports } from './reports';
-import { SalesTotals } from './salesTotals';
+import { SalesTotals, Sums } from './salesTotals';
 import { searchSales } from './search';
 
 const HOUR_MS = 3_600_000;
@@ -237,6 +238,49 @@ describe('a search', () => {
       expect(total, name).toBeLessThanOrEqual(scanned + LOOKUP_ROWS);
       expect(mostPerTurn, name).toBeLessThanOrEqual(ROWS_PER_TURN + LOOKUP_ROWS);
     }
+  });
+});
+
+describe('an open screen', () => {
+  const sale: Deed = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
+  const base = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  /** One sale for the gala, and then many for the match, each in an hour of its own. */
+  const season = (sales: number) =>
+    play([{ ...sale, event: 'gala' }, ...Array.from({ length: sales }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))], opened(10_000));
+
+  it('repeats its queries after a sale with work that does not depend on the history', async () => {
+    const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(Sums.prototype, 'add')];
+    onTestFinished(() => void vi.restoreAllMocks());
+    const measure = async (sales: number) => {
+      const tickets = season(sales);
+      tickets.inventory.pools[1]!.cancelled = true;
+      const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
+      const reports = new Reports({ ...partsOf(tickets), history, salesTotals: totalsOf(() => tickets) } as never);
+      const ask = () =>
+        Promise.all([
+          reports.search({ event: 'gala', limit: 60 }),
+          reports.report({}),
+          refunds({ op: 'refunds' }, tickets),
+          reports.membershipChanges(),
+        ]);
+      await ask();
+      play([sale], tickets);
+      vi.clearAllMocks();
+      expect(await ask()).toMatchObject([{ sales: [{ sale: '2.1' }] }, { totals: { sales: sales + 2 } }, { sales: 1 }, [{ slot: 1 }]]);
+      return [...spies, history.range].map(({ mock }) => mock.calls.length);
+    };
+    expect(await measure(3_000)).toEqual(await measure(300));
+  });
+
+  it.each([
+    [{ status: 'void' }, { op: 'void', sale: '150.1' }],
+    [{ payment: 'card' }, { op: 'payment', sale: '150.1', payment: { kind: 'card' } }],
+  ] as const)('finds an old sale that has come to match %o', async (filter, change) => {
+    const tickets = season(300);
+    const search = async () => (await searchSales({ ...filter, limit: 60 }, partsOf(tickets))).sales;
+    expect(await search()).toEqual([]);
+    apply(tickets, { ...base, requestId: 'change', ...change });
+    expect(await search()).toMatchObject([{ sale: '150.1' }]);
   });
 });
 

@@ -1,3 +1,4 @@
+import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import type { CodeCheck } from '../../shared/domain/codes';
@@ -24,6 +25,9 @@ export interface ReportsDeps extends Pick<SearchDeps, 'unreported'> {
 
 /** Looks up sales, reports, shifts and membership changes. The window's route table says who may see them. */
 export class Reports {
+  /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
+  private readonly changes = new Map<Slot, LoggedCommand | undefined>();
+
   constructor(private readonly deps: ReportsDeps) {}
 
   async search(query: SearchQuery): Promise<SearchPage> {
@@ -71,7 +75,8 @@ export class Reports {
   }
 
   private async commandAt(slot: Slot) {
-    const [entry] = await this.deps.history.range(slot, slot);
-    return entry?.slot === slot ? entry.commands[0] : undefined;
+    const [entry] = this.changes.has(slot) ? [] : await this.deps.history.range(slot, slot);
+    if (entry?.slot === slot) this.changes.set(slot, entry.commands[0]);
+    return this.changes.get(slot);
   }
 }

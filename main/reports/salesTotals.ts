@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { Figures, ReportQuery, SalesReport } from '../../shared/api/reports';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
@@ -40,6 +41,8 @@ export interface TotalsDeps {
  */
 export class SalesTotals {
   private cells = new Map<string, Cell>();
+  /** The sums for the last query. New sales are added to them too, so that an open report need not add up all cells again. */
+  private sums: Sums | null = null;
   private counted: Tickets | null = null;
   private nextSale = 0;
   private nextReversal = 0;
@@ -77,6 +80,7 @@ export class SalesTotals {
   /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment was corrected. */
   private restart(tickets: Tickets): void {
     this.cells = new Map();
+    this.sums = null;
     this.counted = tickets;
     this.corrections = tickets.sales.corrections;
     this.nextSale = tickets.sales.first;
@@ -125,11 +129,12 @@ export class SalesTotals {
     const hour = this.deps.hours.hourStart(where.at);
     for (const line of lines) {
       const { event, category, tickets, cents } = line;
-      const cell = this.cell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
+      const change = emptyCell({ hour, event, category, kiosk: where.kiosk, clerk: where.clerk, payment });
+      const cell = this.cell(change);
       for (const scope of SCOPES) {
         const inScope = (other: Line) => scope === 'site' || (other.event === event && (scope === 'event' || other.category === category));
         const sales = lines.find(inScope) === line && !left.some(inScope) ? 1 : 0;
-        const figures = cell.figures[scope];
+        const figures = change.figures[scope];
         if (side === 'back') {
           figures.backSales += sales;
           figures.backTickets += tickets;
@@ -139,7 +144,9 @@ export class SalesTotals {
           figures.tickets += side * tickets;
           figures.cents += side * cents;
         }
+        addFigures(cell.figures[scope], figures);
       }
+      this.sums?.add(change);
     }
   }
 
@@ -147,7 +154,7 @@ export class SalesTotals {
     const key = `${of.hour} ${of.event} ${of.category} ${of.kiosk} ${of.payment} ${of.clerk}`;
     const known = this.cells.get(key);
     if (known !== undefined) return known;
-    const cell = { ...of, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
+    const cell = emptyCell(of);
     this.cells.set(key, cell);
     return cell;
   }
@@ -156,30 +163,18 @@ export class SalesTotals {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const only = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    const totals = zeroFigures();
-    const [events, categories] = [new Groups<number>(), new Groups<string>()];
-    const [hours, kiosks, clerks, payments] = [
-      new Groups<number>(),
-      new Groups<KioskId>(),
-      new Groups<string>(),
-      new Groups<PaymentKind>(),
-    ];
-    let left = SLICE;
-    for (const cell of [...this.cells.values()]) {
-      if (cell.hour < from || cell.hour >= to || (only !== undefined && cell.event !== only)) continue;
-      for (const group of [totals, hours.of(cell.hour), kiosks.of(cell.kiosk), clerks.of(cell.clerk), payments.of(cell.payment)])
-        addFigures(group, only === undefined ? cell.figures.site : cell.figures.event);
-      addFigures(events.of(cell.event), cell.figures.event);
-      addFigures(categories.of(`${cell.event} ${cell.category}`), cell.figures.category);
-      left -= 1;
-      if (left > 0) continue;
-      left = SLICE;
-      await setImmediate();
+    if (!isDeepStrictEqual(this.sums?.filter, { only, from, to })) {
+      this.sums = new Sums({ only, from, to });
+      for (const [index, cell] of [...this.cells.values()].entries()) {
+        this.sums.add(cell);
+        if (index % SLICE === SLICE - 1) await setImmediate();
+      }
     }
+    const { totals, events, categories, hours, kiosks, clerks, payments } = this.sums!;
     const states = tickets.events();
     return {
       applied,
-      totals,
+      totals: { ...totals },
       events: states.flatMap(({ id, name, capacity, remaining }, index) => {
         if (only !== undefined && index !== only) return [];
         const known = tickets.event(index).categories.map((category, categoryIndex) => ({
@@ -196,6 +191,33 @@ export class SalesTotals {
         .map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
       payments: PAYMENT_KINDS.map((payment) => ({ payment, ...(payments.get(payment) ?? zeroFigures()) })),
     };
+  }
+}
+
+function emptyCell({ hour, event, category, kiosk, clerk, payment }: Omit<Cell, 'figures'>): Cell {
+  return { hour, event, category, kiosk, clerk, payment, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
+}
+
+/** The sums of the cells that belong to one report. */
+export class Sums {
+  readonly totals = zeroFigures();
+  readonly events = new Groups<number>();
+  readonly categories = new Groups<string>();
+  readonly hours = new Groups<number>();
+  readonly kiosks = new Groups<KioskId>();
+  readonly clerks = new Groups<string>();
+  readonly payments = new Groups<PaymentKind>();
+
+  /** @param filter the index of the only event to count, if any, and the period [from, to) */
+  constructor(readonly filter: { readonly only: number | undefined; readonly from: number; readonly to: number }) {}
+
+  add({ hour, event, category, kiosk, clerk, payment, figures }: Cell): void {
+    const { only, from, to } = this.filter;
+    if (hour < from || hour >= to || (only !== undefined && event !== only)) return;
+    for (const group of [this.totals, this.hours.of(hour), this.kiosks.of(kiosk), this.clerks.of(clerk), this.payments.of(payment)])
+      addFigures(group, only === undefined ? figures.site : figures.event);
+    addFigures(this.events.of(event), figures.event);
+    addFigures(this.categories.of(`${event} ${category}`), figures.category);
   }
 }
 

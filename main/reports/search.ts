@@ -4,10 +4,16 @@ import type { SaleView } from '../../shared/api/service';
 import type { CodeCheck } from '../../shared/domain/codes';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { SaleMatcher, type Tickets } from '../tickets';
+import { LastResult } from './lastResult';
 
 /** How many rows are searched per turn of the event loop. That takes a millisecond or two. */
 const SLICE_ROWS = 5_000;
+/** Rows are searched in aligned blocks of this size, so that a repeated search can skip the blocks without a match. */
+const BLOCK_ROWS = 100;
 const NUMBER = /^\d{1,7}$/;
+
+/** The ranges of rows in which the last search found nothing. Each maps the row after a range to the first row of that range. */
+const lastGaps = new LastResult<Map<number, number>>();
 
 export interface SearchDeps {
   readonly tickets: () => Tickets;
@@ -36,13 +42,21 @@ export async function searchSales(query: SearchQuery, { tickets: current, readCo
     return done(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
   }
   const matcher = new SaleMatcher({ ...rest, event: eventIndex, ...(text === '' ? {} : { ticket: Number(text) }) });
+  // Only a refund or a corrected payment can make an old row match.
+  const changes = [rest.status && tickets.reversals.count, rest.payment && tickets.sales.corrections];
+  const gaps = lastGaps.get(tickets, [text, event, rest, changes], () => new Map());
   const found: SaleView[] = [];
-  let next: number | null = before ?? tickets.sales.count;
-  while (next !== null && next > until && found.length < limit) {
-    const page = tickets.sales.search(matcher, next, limit - found.length, Math.min(SLICE_ROWS, next - until));
+  let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
+  let gapEnd: number | null = null;
+  for (let blocks = 1; next > until && found.length < limit; blocks += 1) {
+    const from = Math.max(until, gaps.get(next) ?? Math.floor((next - 1) / BLOCK_ROWS) * BLOCK_ROWS);
+    const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - found.length, next - from);
     found.push(...page.sales.map((sale) => tickets.view(sale)));
-    next = page.next;
-    if (next !== null && found.length < limit) await setImmediate();
+    if (page.sales.length > 0) gapEnd = null;
+    else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
+    next = page.next ?? 0;
+    if (gapEnd !== null) gaps.set(gapEnd, next);
+    if (blocks % (SLICE_ROWS / BLOCK_ROWS) === 0) await setImmediate();
   }
   return done(found, next || null);
 }

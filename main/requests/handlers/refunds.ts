@@ -3,12 +3,15 @@ import type { Response } from '../../../shared/api/responses';
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/refunds';
 import type { Paid } from '../../../shared/domain/payment';
 import { computeRefund } from '../../../shared/domain/takings';
+import { LastResult } from '../../reports/lastResult';
 import { SaleMatcher, type Tickets, unknownEvent } from '../../tickets';
 
 /** Most sales in one response. */
 const LISTED_MAX = 100;
 /** Rows per turn of the event loop. */
 const SLICE_ROWS = 2_000;
+
+const lastResponse = new LastResult<Promise<Response>>();
 
 /** What is left to refund of cancelled events, as far as this kiosk knows: valid tickets that cost something. */
 export async function refunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
@@ -23,10 +26,17 @@ export async function refunds({ event }: RefundsRequest, tickets: Tickets): Prom
         events.map(({ id }) => id),
       ),
     };
+  const cancelled = events.filter((one) => one.cancelled === true && (event === undefined || one.id === event));
+  // Sales of other events change none of these.
+  const inputs = [cancelled, tickets.reversals.count, tickets.sales.corrections];
+  return lastResponse.get(tickets, inputs, () => findDue(cancelled, tickets));
+}
+
+async function findDue(cancelled: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
   const due: DueRefund[] = [];
   /** What each sale is worth, and how much of that is due. */
   const owed = new Map<string, { readonly payment: Paid; readonly worth: number; due: number }>();
-  for (const { id } of events.filter((one) => one.cancelled === true && (event === undefined || one.id === event))) {
+  for (const { id } of cancelled) {
     const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
     for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {
       const page = tickets.sales.search(matcher, next, SLICE_ROWS, SLICE_ROWS);
