@@ -16,6 +16,8 @@ interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserve
   readonly name: string;
   /** What the report must match. */
   readonly caughtBy: RegExp;
+  /** The seed that caught it last time, as the test prints it. The search begins there, which only saves time. */
+  readonly firstSeed?: number;
 }
 
 const DISAGREE =
@@ -34,6 +36,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'continues from an older copy of its disk',
+    firstSeed: 100,
     variant: { trustsCopies: true },
     caughtBy: new RegExp(`${DISAGREE.source}|promise never falls|ballot reuse|amnesia|durable first|would fall|is called chosen`),
   },
@@ -103,6 +106,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'lets two changes of the members overlap',
+    firstSeed: 14,
     rules: { mayChange: () => true },
     caughtBy: /one change at a time/,
   },
@@ -113,6 +117,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'ignores the incarnation of votes (S14)',
+    firstSeed: 14,
     rules: {
       quorum: (members, voters) => {
         const kiosks = new Set([...voters].map((voter) => voter.split(':')[0]));
@@ -143,6 +148,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'continues from a snapshot that is not durable (S16)',
+    firstSeed: 73,
     rules: { mayInstall: () => true },
     caughtBy: new RegExp(`${DISAGREE.source}|durable first|is not held|promise never falls|called chosen`),
   },
@@ -154,6 +160,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'forgets a cancel that came before its buy (S22)',
+    firstSeed: 19,
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { addCancelled: () => {} }) },
     caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
   },
@@ -165,6 +172,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'cancels a sale after a print claim',
+    firstSeed: 15,
     variant: {
       spoil: (tickets) => {
         const { sales } = tablesOf(tickets);
@@ -182,6 +190,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'admits two people with one ticket',
+    firstSeed: 48,
     variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
@@ -193,6 +202,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'sells held tickets to others',
+    firstSeed: 23,
     variant: {
       spoil: ({ inventory }) => {
         const { add, pools } = inventory;
@@ -261,6 +271,7 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'sells from a copied folder',
+    firstSeed: 47,
     variant: { trustsLedger: ({ original }) => !original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
@@ -345,8 +356,9 @@ function tablesOf(tickets: Tickets): Tables {
   return tickets as unknown as Tables;
 }
 
-function caught(red: Omit<Red, 'name' | 'caughtBy'>, caughtBy: RegExp): { seed: number; message: string } | null {
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+function caught({ firstSeed = 1, ...red }: Omit<Red, 'name' | 'caughtBy'>, caughtBy: RegExp): { seed: number; message: string } | null {
+  for (let tried = 0; tried < SEEDS; tried += 1) {
+    const seed = 1 + ((firstSeed - 1 + tried) % SEEDS);
     try {
       randomRun({ seed, kiosks: SIZES[seed % SIZES.length]!, ...red });
     } catch (error) {
