@@ -2,16 +2,10 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { highWaterMarkFolder } from '../../main/site/folders';
 import { scan } from '../../main/storage/line';
-import type { LogEntryView } from '../../shared/api/log';
-import type { Request } from '../../shared/api/requests';
-import type { Response, ShowResponse } from '../../shared/api/responses';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
-import type { BuyResponse } from '../../shared/commands/buy';
-import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
-import { Connections } from './connections';
-import { DISKS, type Failure } from './disks';
+import { CUT_POWER, DISKS, type Failure } from './disks';
+import { LiveSite } from './liveSite';
 import type { Namespace } from './namespace';
-import { Site } from './site';
 
 /** The parts of the journal's format that contain promises. */
 interface JournalDocument {
@@ -19,14 +13,8 @@ interface JournalDocument {
   readonly r?: { readonly t: string; readonly ballot?: Ballot };
 }
 
-/** Kiosks whose disks can fail, and a record of the sales that they acknowledged. */
-export class DiskSite extends Site {
-  /** The acknowledged tickets by request id. */
-  readonly sold = new Map<string, readonly number[]>();
-  /** Requests with an unknown outcome. */
-  readonly unknown = new Set<string>();
-  private readonly connections = new Connections(this);
-  private counter = 0;
+/** A site whose disks can fail, and whose data folders can be saved, restored and read. */
+export class DiskSite extends LiveSite {
   /** The kiosk whose disk is frozen. */
   private frozen: number | null = null;
 
@@ -40,7 +28,7 @@ export class DiskSite extends Site {
    * @param mounts the namespace in which the kiosks run and their disks are mounted. The site closes it when it is removed.
    */
   static make(kiosks = 3, mounts: Namespace | null = null): Promise<DiskSite> {
-    return new DiskSite(mounts).createFiles({ events: ['match=100000:1200'], kiosks, members: kiosks });
+    return new DiskSite(mounts).createFiles({ kiosks, members: kiosks });
   }
 
   /** Puts a kiosk's data folder on a disk that can fail. Returns why that is impossible here, or null. */
@@ -74,42 +62,10 @@ export class DiskSite extends Site {
     await this.mounts!.run(DISKS[failure].repair, this.backing(kiosk), this.data(kiosk));
   }
 
-  /** Sends a request over a connection that stays open. If the kiosk is not running, the response has the reason `unreachable`. */
-  override ask(kiosk: number, request: Request): Promise<Response> {
-    return this.connections.ask(kiosk, request);
-  }
-
-  /** Buys one ticket and records the outcome. */
-  async buy(kiosk: number, id = this.newId(), timeoutMs = BUY_TIMEOUT_MS): Promise<Response> {
-    const response = await this.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id, timeoutMs });
-    if (response.ok) {
-      this.sold.set(id, (response as BuyResponse).tickets);
-      this.unknown.delete(id);
-    } else if (response.reason === 'timeout') this.unknown.add(id);
-    return response;
-  }
-
-  newId(): string {
-    this.counter += 1;
-    return `sale-${this.counter}`;
-  }
-
-  async show(kiosk: number): Promise<ShowResponse> {
-    const response = await this.ask(kiosk, { op: 'show', last: 1 });
-    if (!response.ok) throw new Error(`kiosk ${kiosk}: ${response.message}`);
-    return response as ShowResponse;
-  }
-
-  /** All applied entries of a kiosk, from slot 1 on. */
-  async log(kiosk: number): Promise<readonly LogEntryView[]> {
-    const entries: LogEntryView[] = [];
-    for (let from: number | undefined = 1; from !== undefined; ) {
-      const page = await this.ask(kiosk, { op: 'show', from });
-      if (!page.ok) throw new Error(`kiosk ${kiosk}: ${page.message}`);
-      entries.push(...(page as ShowResponse).log);
-      from = (page as ShowResponse).nextSlot;
-    }
-    return entries;
+  /** Kills a kiosk whose disk is an ext4 image, and drops everything that had not reached that image. */
+  async cutPower(kiosk: number): Promise<void> {
+    await this.end(kiosk);
+    await this.mounts!.run(CUT_POWER, this.backing(kiosk), this.data(kiosk));
   }
 
   /** Ends a kiosk, and deletes its data and the recorded sales. */
@@ -156,7 +112,6 @@ export class DiskSite extends Site {
   }
 
   override async remove(): Promise<void> {
-    this.connections.close();
     // Even SIGKILL does not end a process that waits for a frozen disk.
     await this.thawDisk();
     await this.killAll();

@@ -25,6 +25,9 @@ const MAKE_IMAGE = `
   ! dd if=/dev/zero of=$2/room bs=64k 2>/dev/null
   sync -f $2; rm $2/room; sync -f $2`;
 
+/** Mounts a copy of the image that was made before the unmount could write anything to it. */
+export const CUT_POWER = 'cp --sparse=always $1/image $1/copy; umount $2; mv $1/copy $1/image; mount -o loop,commit=300 $1/image $2';
+
 export const DISKS: Readonly<Record<Failure, DiskScripts>> = {
   ENOSPC: {
     make: 'mount -t tmpfs -o size=4M,mode=0700 none $1; mkdir $1/data; mount --bind $1/data $2',

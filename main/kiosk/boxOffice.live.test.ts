@@ -1,19 +1,21 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Site } from '../../e2e/harness/site';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { LiveSite } from '../../e2e/harness/liveSite';
 import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 
 /** The commands of a box office's day, as an operator types them at a running kiosk. */
 
-let site: Site;
+let site: LiveSite;
 beforeEach(async () => {
-  site = await Site.create({ events: ['match=100:1200', 'gala=5:3000'], kiosks: 1 });
+  site = await LiveSite.create({ events: ['match=100:1200', 'gala=5:3000'], kiosks: 1 });
   await site.start(1);
 });
-afterEach(() => site.remove());
 
-async function say(line: string) {
-  const { responses, status } = await site.client(1, line.split(' '));
-  return { ...responses.at(-1)!, exit: status } as Record<string, unknown>;
+const say = (line: string) => site.command(1, line);
+
+/** Checks that the gate's two commands both refuse a code in this way. */
+async function expectRefused(code: string, refusal: object): Promise<void> {
+  const responses = await Promise.all(['admit', 'verify'].map((word) => say(`${word} ${code}`)));
+  for (const response of responses) expect(response).toMatchObject({ ok: false, exit: 1, ...refusal });
 }
 
 function encodeTicket(event: string, number: number, sale: string, secret = 1): Promise<string> {
@@ -21,7 +23,7 @@ function encodeTicket(event: string, number: number, sale: string, secret = 1): 
 }
 
 describe('with the command-line client', () => {
-  it('a shift can be opened and closed, and the Z report has the cash of its sales', { timeout: 120_000 }, async () => {
+  it('a shift can be opened and closed, and the Z report has the cash of its sales', async () => {
     expect(await say('shift close 0')).toMatchObject({ ok: false, reason: 'no_shift', exit: 1 });
     expect(await say('shift open 100 --clerk ann')).toMatchObject({ ok: true, shift: 1, expected: 10_000, requestId: expect.any(String) });
     const sold = await say('buy 2 --given 50 --clerk ann');
@@ -46,7 +48,7 @@ describe('with the command-line client', () => {
     });
   });
 
-  it('events and clerks can be changed, and the log shows it without PINs', { timeout: 120_000 }, async () => {
+  it('events and clerks can be changed, and the log shows it without PINs', async () => {
     expect(await say('event create opera --capacity 10 --price adult=40')).toMatchObject({ ok: true, event: 'opera' });
     expect(await say('buy 1 opera')).toMatchObject({ ok: true, total: 4_000 });
     expect(await say('event change opera --price adult=45 --capacity 1')).toMatchObject({ ok: true });
@@ -55,59 +57,45 @@ describe('with the command-line client', () => {
     expect(await say('buy 1 match')).toMatchObject({ ok: false, reason: 'closed', exit: 1 });
     expect(await say('buy 1')).toMatchObject({ ok: true, event: 'gala' });
     expect(await say('clerk add mia --pin 4711 --may all')).toMatchObject({ ok: true, clerk: 'mia' });
-    const { stdout } = await site.client(1, ['show'], { json: false });
+    const stdout = await site.text(1, 'show');
     expect(stdout).toContain('event change opera: 1 tickets, adult 45.00');
     expect(stdout).toContain('clerk add mia: name Mia');
     expect(stdout).not.toMatch(/4711|salt/);
   });
 
-  it('a ticket admits one person, and verify says when that was', { timeout: 120_000 }, async () => {
+  it('a ticket admits one person, and verify says when that was', async () => {
     // Ids that clients choose can be guessed.
     const sold = await say('buy 2 gala --id 1');
     const secret = await saleSecret(site, 1, '1');
-    const [one, two] = await Promise.all([1, 2].map((number) => encodeTicket('gala', number, String(sold.sale), secret)));
+    const [one = '', two = ''] = await Promise.all([1, 2].map((number) => encodeTicket('gala', number, String(sold.sale), secret)));
     // Signed with the key of a stolen kiosk, in the name of a real sale.
     const forged = await encodeTicket('gala', 1, String(sold.sale));
-    for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${forged}`)).toMatchObject({
-        ok: false,
-        reason: 'bad_code',
-        message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
-        exit: 1,
-      });
-    for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${one} --event match`)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'gala', exit: 1 });
+    await expectRefused(forged, {
+      reason: 'bad_code',
+      message: expect.stringMatching(/^this ticket is forged: .*don't admit anybody/),
+    });
+    await expectRefused(`${one} --event match`, { reason: 'wrong_event', event: 'gala' });
     expect(await say(`verify ${one}`)).toMatchObject({ ok: true, op: 'verify', event: 'gala', number: 1, checked: 'log', exit: 0 });
     expect(await say(`admit ${one}`)).toMatchObject({ ok: true, event: 'gala', number: 1 });
-    for (const again of ['admit', 'verify'])
-      expect(await say(`${again} ${one}`)).toMatchObject({
-        ok: false,
-        reason: 'already_used',
-        first: { kiosk: 1, clerk: 'operator' },
-        message: expect.stringMatching(/at kiosk 1 on .*\d{4}.*; let nobody else in/),
-        exit: 1,
-      });
+    await expectRefused(one, {
+      reason: 'already_used',
+      first: { kiosk: 1, clerk: 'operator' },
+      message: expect.stringMatching(/at kiosk 1 on .*\d{4}.*; let nobody else in/),
+    });
     // A signed code with a number of another sale.
     const stray = await encodeTicket('gala', 4, String(sold.sale), secret);
-    for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${stray}`)).toMatchObject({
-        ok: false,
-        reason: 'unknown_sale',
-        message: expect.stringContaining('has no ticket 4'),
-        exit: 1,
-      });
+    await expectRefused(stray, {
+      reason: 'unknown_sale',
+      message: expect.stringContaining('has no ticket 4'),
+    });
     await say(`void ${String(sold.sale)} --manager`);
-    for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${two}`)).toMatchObject({
-        ok: false,
-        reason: 'already_void',
-        undone: { kiosk: 1, clerk: 'operator', at: expect.any(Number) },
-        message: expect.stringMatching(/^this ticket of sale .* was refunded, at kiosk 1 on .*\d{4}.*; let nobody in/),
-        exit: 1,
-      });
+    await expectRefused(two, {
+      reason: 'already_void',
+      undone: { kiosk: 1, clerk: 'operator', at: expect.any(Number) },
+      message: expect.stringMatching(/^this ticket of sale .* was refunded, at kiosk 1 on .*\d{4}.*; let nobody in/),
+    });
     // Signed with a stolen key: the log has no such sale.
-    for (const word of ['admit', 'verify'])
-      expect(await say(`${word} ${await encodeTicket('gala', 1, '1.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale', exit: 1 });
+    await expectRefused(await encodeTicket('gala', 1, '1.1'), { reason: 'unknown_sale' });
     // Signed, but this kiosk does not know the sale yet.
     expect(await say(`verify ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: true, checked: 'signature' });
     expect(await say(`admit ${await encodeTicket('gala', 1, '900.1')}`)).toMatchObject({ ok: false, reason: 'unknown_sale' });
@@ -115,25 +103,25 @@ describe('with the command-line client', () => {
     expect(await say(`admit ${one}x`)).toMatchObject({ ok: false, reason: 'bad_code', requestId: expect.any(String) });
     // A new signing key is used without a restart. Tickets of the old one stay valid.
     expect(await site.program('site', ['rotate', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.stderr(1), { timeout: 20_000 }).toContain('valid keys: 2');
+    await expect.poll(() => site.stderr(1)).toContain('valid keys: 2');
     const renewed = await encodeTicket('gala', 1, String(sold.sale), secret);
     expect(renewed).not.toBe(one);
     for (const code of [one, renewed]) expect(await say(`verify ${code}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await site.program('site', ['drop-old-keys', site.siteFolder])).toMatchObject({ status: 0 });
-    await expect.poll(() => site.stderr(1), { timeout: 20_000 }).toContain('valid keys: 1');
+    await expect.poll(() => site.stderr(1)).toContain('valid keys: 1');
     expect(await say(`verify ${one}`)).toMatchObject({ ok: false, reason: 'bad_code' });
     expect(await say(`verify ${renewed}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await say(`reprint ${String(sold.sale)}`)).toMatchObject({ ok: false, reason: 'already_void' });
     expect(await say('reprint 900.1')).toMatchObject({ ok: false, reason: 'unknown_sale' });
   });
 
-  it('currency, time zone and place are those of the log, whatever the site file says', { timeout: 120_000 }, async () => {
+  it('currency, time zone and place are those of the log, whatever the site file says', async () => {
     const sold = await say('buy 1 gala --id 1');
     const code = await encodeTicket('gala', 1, String(sold.sale), await saleSecret(site, 1, '1'));
     await site.end(1);
     await site.editSite((file) => ({ ...file, currency: 'JPY', timeZone: 'Asia/Tokyo' }));
     await site.start(1);
-    await expect.poll(() => say(`admit ${code}`), { timeout: 20_000 }).toMatchObject({ ok: true });
+    await expect.poll(() => say(`admit ${code}`)).toMatchObject({ ok: true });
     const again = await say(`admit ${code}`);
     const { at } = again.first as { readonly at: number };
     const there = new Intl.DateTimeFormat('en-GB', { timeZone: 'America/Los_Angeles', dateStyle: 'medium', timeStyle: 'short' }).format(at);

@@ -1,28 +1,22 @@
 import { expect, it } from 'vitest';
 import { Clock, findClockLibrary } from '../../e2e/harness/clock';
-import { Site } from '../../e2e/harness/site';
-import type { ShowResponse } from '../../shared/api/responses';
+import { LiveSite } from '../../e2e/harness/liveSite';
 import { skipBecause } from '../../shared/testing/skip';
 
 const HOUR_S = 3_600;
-const POLL = { timeout: 60_000, interval: 100 };
 
 it('a kiosk whose clock is 13 hours ahead says so, and its sales count at the right time', async (context) => {
   const library = findClockLibrary() ?? skipBecause(context, 'libfaketime is not installed');
-  const site = await Site.create({ events: ['match=100:3000'], kiosks: 3 });
-  try {
-    const clock = await Clock.make(library, `${site.folder}/clock`);
-    await clock.jump(13 * HOUR_S);
-    const begun = Date.now();
-    await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
-    await expect.poll(async () => (await site.status(2)).warnings.join(), POLL).toContain("this machine's clock is 13 h 0 min ahead");
-    await expect.poll(async () => (await site.status(2)).leader, POLL).not.toBe(2);
-    expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
-    const { log } = (await site.ask(1, { op: 'show' })) as ShowResponse;
-    const sold = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;
-    expect(sold).toBeGreaterThanOrEqual(begun);
-    expect(sold).toBeLessThanOrEqual(Date.now());
-  } finally {
-    await site.remove();
-  }
+  const site = await LiveSite.create({ events: ['match=100:3000'] });
+  const clock = await Clock.make(library, `${site.folder}/clock`);
+  await clock.jump(13 * HOUR_S);
+  const begun = Date.now();
+  await Promise.all([site.startAll([1, 3]), site.start(2, { env: clock.environment })]);
+  await expect.poll(async () => (await site.status(2)).warnings.join()).toContain("this machine's clock is 13 h 0 min ahead");
+  await expect.poll(async () => (await site.status(2)).leader).not.toBe(2);
+  expect(await site.ask(2, { op: 'buy', items: [{ n: 2 }] })).toMatchObject({ ok: true, total: 6_000 });
+  const { log } = await site.show(1, { from: 1 });
+  const sold = log.flatMap(({ commands }) => commands).find(({ op }) => op === 'buy')!.at!;
+  expect(sold).toBeGreaterThanOrEqual(begun);
+  expect(sold).toBeLessThanOrEqual(Date.now());
 });

@@ -1,44 +1,25 @@
 import { rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Site } from '../../e2e/harness/site';
-import type { Response, ShowResponse } from '../../shared/api/responses';
-import type { BuyResponse } from '../../shared/commands/buy';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { LiveSite, THREE } from '../../e2e/harness/liveSite';
 
 /** Backup and restore of a site, and recovery of one that lost its majority, with real processes. */
 
-const POLL = { timeout: 120_000, interval: 100 };
-const SLOW = { timeout: 240_000 };
-
-let site: Site;
+let site: LiveSite;
 beforeEach(async () => {
-  site = await Site.create();
+  site = await LiveSite.create({ events: ['match=100:1200'] });
+  await site.startAll(THREE);
 });
-afterEach(() => site.remove());
-
-function buy(kiosk: number, id: string, n = 1): Promise<Response> {
-  return site.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs: 10_000 });
-}
-
-async function sells(kiosk: number, id: string, n = 1): Promise<readonly number[]> {
-  await expect.poll(() => buy(kiosk, id, n), POLL).toMatchObject({ ok: true });
-  return ((await buy(kiosk, id, n)) as BuyResponse).tickets;
-}
-
-async function show(kiosk: number): Promise<ShowResponse> {
-  return (await site.ask(kiosk, { op: 'show' })) as ShowResponse;
-}
 
 function operator(program: string, ...args: string[]) {
   return site.program(program, [...args, '--site', site.siteFile]);
 }
 
 describe('a site that is lost', () => {
-  it('can be restored from a backup of a running kiosk, and does not sell again what was sold after it', SLOW, async () => {
-    await site.startAll([1, 2, 3]);
-    const known = [await sells(1, 'a', 2), await sells(2, 'b', 3)].flat();
+  it('can be restored from a backup of a running kiosk, and does not sell again what was sold after it', async () => {
+    const known = [await site.sellsAt(1, 'a', 2), await site.sellsAt(2, 'b', 3)].flat();
     expect(known).toEqual([1, 2, 3, 4, 5]);
-    await expect.poll(async () => (await show(3)).state.events[0]!.sold, POLL).toBe(5);
+    await expect.poll(() => site.event(3)).toMatchObject({ sold: 5 });
     const backup = path.join(site.folder, 'season.backup');
     const codeFile = path.join(site.folder, 'backup.code');
     expect(await site.program('backup', ['--new-code', codeFile])).toMatchObject({ status: 0, stderr: '' });
@@ -46,7 +27,7 @@ describe('a site that is lost', () => {
     expect(written).toMatchObject({ status: 0, stderr: '' });
     expect(await operator('audit', backup, site.data(1), site.data(2), '--code-file', codeFile)).toMatchObject({ status: 0 });
     // Sales after the backup, which are lost with all kiosks.
-    expect(await sells(1, 'lost', 3)).toEqual([6, 7, 8]);
+    expect(await site.sellsAt(1, 'lost', 3)).toEqual([6, 7, 8]);
     await site.endAll([1, 2, 3]);
     const old = path.join(site.folder, 'old');
     await rename(site.data(2), old);
@@ -66,89 +47,91 @@ describe('a site that is lost', () => {
 
     await site.start(1);
     // Now the highest numbers are sold first, because a lost kiosk may still sell the lowest.
-    expect(await sells(1, 'new')).toEqual([100]);
-    expect((await show(1)).state.events[0]).toMatchObject({ sold: 6, remaining: 91, heldBack: 3 });
+    expect(await site.sellsAt(1, 'new')).toEqual([100]);
+    expect(await site.event(1)).toMatchObject({ sold: 6, remaining: 91, heldBack: 3 });
     // Requests from before the backup get the same answers.
-    expect(await sells(1, 'a', 2)).toEqual([1, 2]);
+    expect(await site.sellsAt(1, 'a', 2)).toEqual([1, 2]);
 
     await site.startAll([2, 3]);
-    for (const kiosk of [2, 3])
-      expect(await site.ask(1, { op: 'change', change: 'add', kiosk, timeoutMs: 60_000 })).toMatchObject({ ok: true });
-    expect(await sells(3, 'three')).toEqual([99]);
-    expect((await show(3)).state).toMatchObject({ members: [1, 2, 3], events: [{ sold: 7, heldBack: 3 }] });
-    await expect
-      .poll(async () => (await operator('audit', site.data(1), site.data(2), site.data(3))).status, { timeout: 60_000, interval: 1_000 })
-      .toBe(0);
+    for (const kiosk of [2, 3]) expect(await site.change(1, 'add', kiosk)).toMatchObject({ ok: true });
+    expect(await site.sellsAt(3, 'three')).toEqual([99]);
+    expect((await site.show(3)).state).toMatchObject({ members: [1, 2, 3], events: [{ sold: 7, heldBack: 3 }] });
+    await expect.poll(() => operator('audit', ...THREE.map((kiosk) => site.data(kiosk))), { interval: 1_000 }).toMatchObject({ status: 0 });
 
     // The old kiosk 2 comes back with the old log, and can't sell.
     await site.end(2);
     await rm(site.data(2), { recursive: true });
     await rename(old, site.data(2));
     await site.start(2);
-    await expect.poll(() => site.stderr(2), POLL).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
-    expect(await sells(1, 'on')).toEqual([98]);
+    await expect.poll(() => site.stderr(2)).toMatch(/sells nothing: kiosk [13] continued the site as generation 2/);
+    expect(await site.sellsAt(1, 'on')).toEqual([98]);
   });
 
-  it('can continue at one kiosk with recover, which does not sell what the others may have sold', SLOW, async () => {
-    await site.startAll([1, 2, 3]);
-    await sells(3, 'a', 4);
-    await expect.poll(async () => (await show(1)).state.events[0]!.sold, POLL).toBe(4);
+  it('can continue at one kiosk with recover, which does not sell what the others may have sold', async () => {
+    await site.sellsAt(3, 'a', 4);
+    await expect.poll(() => site.event(1)).toMatchObject({ sold: 4 });
     // Kiosk 1 is away while the two others sell the next tickets, and are then lost.
     await site.end(1);
-    expect(await sells(2, 'unseen', 2)).toEqual([5, 6]);
+    expect(await site.sellsAt(2, 'unseen', 2)).toEqual([5, 6]);
     await site.endAll([2, 3]);
     await site.start(1);
-    expect((await site.client(1, ['buy', '1', '--id', 'refused', '--timeout', '3000'])).responses[0]).toMatchObject({
+    expect(await site.command(1, 'buy 1 --id refused --timeout 3000')).toMatchObject({ ok: false, reason: 'no_majority' });
+    const advice = /a majority needs some of the kiosks 2, 3; start them or, if they are lost for good, use: recover test/;
+    expect(await site.change(1, 'remove', 2)).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringMatching(advice) });
+    for (const line of ['recover other', 'recover test match=x'])
+      expect(await site.command(1, line)).toMatchObject({ ok: false, reason: 'bad_request' });
+    expect(await site.command(1, 'recover test')).toMatchObject({
       ok: false,
-      reason: 'no_majority',
+      reason: 'bad_request',
+      message: expect.stringMatching(/the highest number that anybody has seen.*recover test match=N\. Not reached from here: kiosk 2, 3/),
     });
-    expect((await site.client(1, ['recover', 'other'])).responses[0]).toMatchObject({ ok: false });
-    expect((await site.client(1, ['recover', 'test', 'match=x'])).responses[0]).toMatchObject({ ok: false, reason: 'bad_request' });
-    expect((await site.client(1, ['recover', 'test', 'match=6'])).responses[0]).toMatchObject({ ok: true, generation: 2 });
+    expect(await site.command(1, 'recover test match=6')).toMatchObject({ ok: true, generation: 2, away: [2, 3] });
     expect(site.stderr(1)).toMatch(/RECOVERY: generation 2/);
-    expect(await sells(1, 'new')).toEqual([100]);
-    expect((await show(1)).state.events[0]).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
-    const text = await site.client(1, ['show'], { json: false });
-    expect(text.stdout).toMatch(/recovery {2}generation 2 begins, members 1, match up to number 6 not sold again/);
+    expect(await site.sellsAt(1, 'new')).toEqual([100]);
+    expect(await site.event(1)).toMatchObject({ sold: 5, remaining: 93, heldBack: 2 });
+    expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(await site.text(1, 'show')).toMatch(/recovery {2}generation 2 begins, members 1, match up to number 6 not sold again/);
     expect(await operator('audit', site.data(1))).toMatchObject({ status: 0 });
     // Kept over a restart.
     await site.end(1);
     await site.start(1);
-    expect(await sells(1, 'again')).toEqual([99]);
+    expect(await site.sellsAt(1, 'again')).toEqual([99]);
 
     // Both lost kiosks come back. They would be a majority of the old generation, but don't sell, and say what to do.
     await site.startAll([2, 3]);
     for (const kiosk of [2, 3])
-      await expect
-        .poll(() => site.status(kiosk), POLL)
-        .toMatchObject({
-          role: 'faulty',
-          problem: expect.stringMatching(
-            /^kiosk 1 continued the site as generation 2 .*restart it with --rejoin, then add it again at kiosk 1\. If the recovery was a mistake, stop kiosk 1/,
-          ),
-        });
-    expect(await buy(2, 'uncounted')).toMatchObject({ ok: false, reason: 'faulty', message: expect.stringContaining('--rejoin') });
+      await site.expectStatus(kiosk, {
+        role: 'faulty',
+        problem: expect.stringMatching(
+          /^kiosk 1 continued the site as generation 2 .*restart it with --rejoin, then add it again at kiosk 1\. If the recovery was a mistake, stop kiosk 1/,
+        ),
+      });
+    await expect
+      .poll(() => site.stderr(1))
+      .toMatch(/refused a link: since a recovery kiosk [23] \(generation 1\) and kiosk 1 \(generation 2\) have two logs/);
+    expect(await site.status(1)).toMatchObject({ connected: [], members: [1] });
+    expect(await site.buy(2, 'uncounted')).toMatchObject({ ok: false, reason: 'faulty', message: expect.stringContaining('--rejoin') });
     for (const kiosk of [2, 3]) {
       await site.end(kiosk);
       await site.start(kiosk, { args: ['--rejoin'] });
       expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 60_000 })).toMatchObject({ ok: true });
     }
-    expect(await sells(3, 'joined')).toEqual([98]);
+    expect(await site.sellsAt(3, 'joined')).toEqual([98]);
+    expect(await site.event(3)).toMatchObject({ sold: 7 });
   });
 
-  it('accepts a new kiosk after a recovery, while another one still has the old log', SLOW, async () => {
-    await site.startAll([1, 2, 3]);
-    for (const kiosk of [1, 2, 3]) await sells(kiosk, `first-${kiosk}`);
+  it('accepts a new kiosk after a recovery, while another one still has the old log', async () => {
+    for (const kiosk of [1, 2, 3]) await site.sellsAt(kiosk, `first-${kiosk}`);
     await site.end(2);
     await rm(site.data(2), { recursive: true });
     // It is not reachable, and later never started again.
     site.signal(3, 'SIGSTOP');
-    await expect.poll(() => site.status(1), POLL).toMatchObject({ majority: false });
+    await site.expectStatus(1, { majority: false });
     expect(await site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });
     site.signal(3, 'SIGCONT');
     await site.start(2);
-    await expect.poll(() => site.status(2), POLL).toMatchObject({ connected: [3] });
+    await site.expectStatus(2, { connected: [3] });
     expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2, timeoutMs: 20_000 })).toMatchObject({ ok: true });
-    expect(await sells(2, 'new')).toEqual([100]);
+    expect(await site.sellsAt(2, 'new')).toEqual([100]);
   });
 });

@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, describe, expect, it, type TestContext } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { DiskSite } from '../../e2e/harness/diskSite';
+import { orSkip, THREE } from '../../e2e/harness/liveSite';
 import { READY } from '../../e2e/harness/process';
-import { byRole, checkBooks, keepSelling, POLL, sell, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
 import {
   type CrashPoint,
   crash,
@@ -17,11 +17,8 @@ import {
   withoutStrace,
 } from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
-import { skipBecause } from '../../shared/testing/skip';
 import { SNAPSHOT_COMMANDS } from './timing';
 
-/** Sales in flight at a time. */
-const AT_ONCE = 1_024;
 /** Number of sales before the first snapshot is due. */
 const LEFT_TO_SNAPSHOT = 16;
 /** A run tests one of this many steps of a restart with a snapshot. */
@@ -45,23 +42,11 @@ const LEADER_CRASHES: readonly CrashPoint[] = [
   { calls: SEND, on: 'clients', at: 'exit' },
 ];
 
-let site: DiskSite | null = null;
-afterEach(async () => {
-  await site?.remove();
-  site = null;
-});
-
-/** A site whose kiosks can be killed at chosen points. */
-async function traceable(members: number, context: TestContext): Promise<DiskSite> {
-  const reason = await withoutStrace();
-  if (reason !== null) skipBecause(context, reason);
-  site = await DiskSite.make(members);
-  return site;
-}
+beforeEach(async (context) => void orSkip(context, await withoutStrace()));
 
 /** Starts a kiosk and kills it at a step of its start. Returns false if it has no such step. */
-async function killedInStart(at: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
-  const started = at.launch(1, killedAt(step));
+async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Promise<boolean> {
+  const started = site.launch(1, killedAt(step));
   if ((await started.waitForLine(READY)) !== null) {
     await started.end();
     return false;
@@ -71,130 +56,123 @@ async function killedInStart(at: DiskSite, step: Pick<Step, 'call' | 'n'>): Prom
 }
 
 /** The promise on the disk must not fall. */
-async function promisedAtLeast(at: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
-  const promised = await at.promised(kiosk);
+async function promisedAtLeast(site: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
+  const promised = await site.promised(kiosk);
   expect(compareBallots(promised, before), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);
   return promised;
 }
 
-describe('kill -9 at every step (S11)', { timeout: 240_000 }, () => {
+describe('kill -9 at every step (S11)', () => {
   it.for([
     ['leader', LEADER_CRASHES],
     ['follower', FOLLOWER_CRASHES],
-  ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points], context) => {
-    const at = await traceable(3, context);
-    await at.startAll(THREE, TRACEABLE);
-    for (const kiosk of THREE) await sellsAt(at, kiosk);
+  ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points]) => {
+    const site = await DiskSite.make(3);
+    await site.startSelling(TRACEABLE);
     let selling: readonly number[] = [1, 2];
     let away = 3;
-    await at.end(away);
+    await site.end(away);
     for (const point of points) {
-      for (const kiosk of selling) await sellsAt(at, kiosk);
-      const [victim, mate] = (await byRole(at, selling, role)) as [number, number];
-      const promised = await at.promised(victim);
-      let over = false;
-      const sellers = selling.map((kiosk) => keepSelling(at, kiosk, () => over));
-      await sell(at, victim, 3);
-      await crash(at.process(victim), at.data(victim), point);
-      over = true;
-      await promisedAtLeast(at, victim, promised, `${point.calls} ${point.on}`);
-      // Then the only other kiosk with these sales is killed, so that nobody can replace what the victim lost.
-      await at.end(mate);
+      for (const kiosk of selling) await site.sellsAt(kiosk);
+      const [victim, mate] = await site.byRole(role, selling);
+      const promised = await site.promised(victim);
+      await site.whileSelling(selling, async () => {
+        await site.sell(victim, 3);
+        await crash(site.process(victim), site.data(victim), point);
+        // Then the only other kiosk with these sales is killed, so that nobody can replace what the victim lost.
+        await site.end(mate);
+      });
+      await promisedAtLeast(site, victim, promised, `${point.calls} ${point.on}`);
       selling = [victim, away];
-      await Promise.all([...sellers, ...selling.map((kiosk) => at.start(kiosk, TRACEABLE))]);
-      await checkBooks(at, selling);
+      await site.startAll(selling, TRACEABLE);
+      await site.checkBooks(selling);
       away = mate;
     }
-    await at.start(away);
-    await checkBooks(at, THREE);
+    await site.start(away);
+    await site.checkBooks();
   });
 
-  it('while it creates its data folder: it starts again and sells', async (context) => {
-    const at = await traceable(1, context);
+  it('while it creates its data folder: it starts again and sells', async () => {
+    const site = await DiskSite.make(1);
     // Each start continues with the files of the previous one, which was killed one step earlier.
     for (const call of ['fsync', 'rename'] as const) {
       let n = 1;
-      while (await killedInStart(at, { call, n })) n += 1;
+      while (await killedInStart(site, { call, n })) n += 1;
       expect(n).toBeGreaterThan(1);
-      await at.start(1);
-      await sellsAt(at, 1);
-      if (call === 'fsync') await at.forget(1);
+      await site.start(1);
+      await site.sellsAt(1);
+      if (call === 'fsync') await site.forget(1);
     }
-    await sell(at, 1, 3);
-    await checkBooks(at, [1]);
+    await site.sell(1, 3);
+    await site.checkBooks([1]);
   });
 
-  it('during a restart and a snapshot: no sale is lost', async (context) => {
-    const at = await traceable(1, context);
-    await at.start(1);
-    await sellsAt(at, 1);
-    await sellUpTo(at, 1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT, AT_ONCE);
-    await at.end(1);
-    const restore = await at.save(1);
-    const promised = await at.promised(1);
+  it('during a restart and a snapshot: no sale is lost', async () => {
+    const site = await DiskSite.make(1);
+    await site.start(1);
+    await site.sellsAt(1);
+    await site.sellUpTo(1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT);
+    await site.end(1);
+    const restore = await site.save(1);
+    const promised = await site.promised(1);
 
-    const record = path.join(at.data(1), '..', 'steps');
-    await at.start(1, recorded(record));
-    await sellsAt(at, 1);
-    await sell(at, 1, LEFT_TO_SNAPSHOT - 1);
+    const record = path.join(site.data(1), '..', 'steps');
+    await site.start(1, recorded(record));
+    await site.sellsAt(1);
+    await site.sell(1, LEFT_TO_SNAPSHOT - 1);
     // The last sync is that of the folder, after the journal's first segment was deleted.
     const isDropped = async () => (await readSteps(record)).at(-2)?.call === 'unlink';
-    await expect.poll(isDropped, POLL).toBe(true);
-    await at.end(1);
-    await promisedAtLeast(at, 1, promised, 'after a snapshot');
+    await expect.poll(isDropped).toBe(true);
+    await site.end(1);
+    await promisedAtLeast(site, 1, promised, 'after a snapshot');
     const steps = await readSteps(record);
     for (const file of ['part-#-#.bin.new', 'manifest-#.db.new', 'journal-#.db~', '#-open.db'])
       expect(steps.map((step) => step.file)).toContain(file);
 
-    const firstSegment = path.join(at.data(1), 'journal-000001.db');
+    const firstSegment = path.join(site.data(1), 'journal-000001.db');
     const offset = randomInt(STRIDE);
     const tried = steps.filter((_, index) => index % STRIDE === offset);
     console.log(`${steps.length} steps, of which each ${STRIDE}th is tried, from number ${offset}`);
     for (const step of tried) {
       const name = `${step.call} ${step.n}, ${step.file}`;
       await restore();
-      const victim = at.launch(1, killedAt(step));
+      const victim = site.launch(1, killedAt(step));
       // Exactly as many sales as in the recorded run, whose last one caused the snapshot: one more would keep the journal's first
       // segment. So unanswered requests are repeated with the same id.
-      const isOver = () => victim.hasEnded || at.sold.size >= SNAPSHOT_COMMANDS;
+      const isOver = () => victim.hasEnded || site.sold.size >= SNAPSHOT_COMMANDS;
       if ((await victim.waitForLine(READY)) !== null) {
-        for (let id = at.newId(); !isOver(); ) if ((await at.buy(1, id)).ok) id = at.newId();
+        for (let id = site.newId(); !isOver(); ) if ((await site.buy(1, id)).ok) id = site.newId();
       }
-      await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { ...POLL, message: name }).toBe(true);
+      await expect.poll(() => victim.hasEnded || !existsSync(firstSegment), { message: name }).toBe(true);
       expect(await victim.end(), name).toBe('SIGKILL');
-      await promisedAtLeast(at, 1, promised, name);
-      const sold = new Map(at.sold);
-      const unknown = at.unknown.size;
-      await at.start(1);
-      await sellsAt(at, 1);
-      const inLog = (await at.show(1)).state.events[0]!.sold;
+      await promisedAtLeast(site, 1, promised, name);
+      const sold = new Map(site.sold);
+      const unknown = site.unknown.size;
+      await site.start(1);
+      await site.sellsAt(1);
+      const inLog = (await site.show(1)).state.events[0]!.sold;
       expect(inLog, name).toBeGreaterThanOrEqual(sold.size + 1);
       expect(inLog, name).toBeLessThanOrEqual(sold.size + 1 + unknown);
       // A repeat of the newest requests gets the same answers.
       for (const [id, tickets] of [...sold].slice(-LEFT_TO_SNAPSHOT))
-        expect(await at.buy(1, id), name).toMatchObject({ ok: true, tickets });
-      if (step === tried.at(-1)) await checkBooks(at, [1]);
-      await at.end(1);
+        expect(await site.buy(1, id), name).toMatchObject({ ok: true, tickets });
+      if (step === tried.at(-1)) await site.checkBooks([1]);
+      await site.end(1);
     }
   });
 
-  it('of all three during their snapshots: no sale is lost, and all have the same log', async (context) => {
-    const at = await traceable(3, context);
-    await at.startAll(THREE, TRACEABLE);
-    for (const kiosk of THREE) await sellsAt(at, kiosk);
-    await sellUpTo(at, 1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT, AT_ONCE);
-    const promised = await Promise.all(THREE.map((kiosk) => at.promised(kiosk)));
-    let over = false;
-    const sellers = THREE.map((kiosk) => keepSelling(at, kiosk, () => over));
-    // While it writes the parts, before it renames the manifest, and before it deletes the segment.
-    const killed = [killAtCall(at.process(1), { call: 'fsync', n: 4 }), killAtCall(at.process(2), { call: 'rename', n: 1 })];
-    await Promise.all(killed);
-    over = true;
-    await at.end(3);
-    await Promise.all(sellers);
-    for (const [index, kiosk] of THREE.entries()) await promisedAtLeast(at, kiosk, promised[index]!, `kiosk ${kiosk}`);
-    await at.startAll(THREE);
-    for (const kiosk of THREE) await sellsAt(at, kiosk);
-    await checkBooks(at, THREE);
+  it('of all three during their snapshots: no sale is lost, and all have the same log', async () => {
+    const site = await DiskSite.make(3);
+    await site.startSelling(TRACEABLE);
+    await site.sellUpTo(1, SNAPSHOT_COMMANDS - LEFT_TO_SNAPSHOT);
+    const promised = await Promise.all(THREE.map((kiosk) => site.promised(kiosk)));
+    await site.whileSelling(THREE, async () => {
+      // While it writes the parts, before it renames the manifest, and before it deletes the segment.
+      await Promise.all([killAtCall(site.process(1), { call: 'fsync', n: 4 }), killAtCall(site.process(2), { call: 'rename', n: 1 })]);
+      await site.end(3);
+    });
+    for (const [index, kiosk] of THREE.entries()) await promisedAtLeast(site, kiosk, promised[index]!, `kiosk ${kiosk}`);
+    await site.startSelling();
+    await site.checkBooks();
   });
 });

@@ -3,12 +3,9 @@ import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DiskSite } from '../../e2e/harness/diskSite';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { Hosts } from '../../e2e/harness/hosts';
-import { sell, sellsAt, THREE } from '../../e2e/harness/sales';
-import { Site } from '../../e2e/harness/site';
-import { skipBecause } from '../../shared/testing/skip';
+import { LiveSite, orSkip } from '../../e2e/harness/liveSite';
 import { findEndpoint } from '../client/address';
 import { Connection } from '../client/connection';
 import { createKioskCertificate } from '../site/authority';
@@ -16,7 +13,6 @@ import { bundleFolder } from '../site/load';
 
 /** Problems of real networks: names, firewalls, new addresses, and networks that start later than the kiosk. */
 
-const POLL = { timeout: 40_000, interval: 100 };
 const DAY_MS = 24 * 60 * 60 * 1000;
 
 const KNOCK = `
@@ -24,38 +20,21 @@ const KNOCK = `
   for (const to of JSON.parse(process.argv[1])) for (let count = 0; count < 100; count += 1) knock(to);
 `;
 
-let site: Site;
-let hosts: Hosts | null = null;
+let site: LiveSite;
 beforeEach(async () => {
-  site = await Site.create();
-});
-afterEach(async () => {
-  await site.remove();
-  await hosts?.close();
-  hosts = null;
+  site = await LiveSite.create();
 });
 
-async function buy(kiosk: number, id: string): Promise<unknown> {
-  return site.ask(kiosk, { op: 'buy', items: [{ n: 1 }], id }).catch(String);
-}
-
-function sells(kiosk: number, id: string, ticket: number): Promise<void> {
-  return expect.poll(() => buy(kiosk, id), POLL).toMatchObject({ ok: true, tickets: [ticket] });
-}
-
-async function notSelling(kiosk: number): Promise<string | null> {
-  return (await site.status(kiosk)).notSelling;
+async function sells(kiosk: number, id: string, ticket: number): Promise<void> {
+  expect(await site.sellsAt(kiosk, id)).toEqual([ticket]);
 }
 
 const place = (host: (kiosk: number) => string) =>
   site.editSite((file) => ({ ...file, kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, host: host(kiosk.id) })) }));
 
-it('a site of three machines works despite firewalls, unknown names and old addresses', {
-  timeout: 180_000,
-}, async (context) => {
-  const machines = await Hosts.open([1, 2, 3, 4]);
-  if (typeof machines === 'string') return skipBecause(context, machines);
-  hosts = machines;
+it('a site of three machines works despite firewalls, unknown names and old addresses', async (context) => {
+  const machines = orSkip(context, await Hosts.open([1, 2, 3, 4]));
+  context.onTestFinished(() => machines.close());
   site.wrapper = (kiosk) => machines.on(kiosk);
   await place((kiosk) => `gate-${kiosk}`);
   // Only Debian's line for the machine's own name, as before the network is up.
@@ -70,7 +49,9 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   // Multicast does not work yet either.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -A INPUT -p udp --dport 5353 -j DROP');
   await site.startAll([1, 2, 3]);
-  await expect.poll(() => notSelling(1), POLL).toMatch(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/);
+  await site.expectStatus(1, {
+    notSelling: expect.stringMatching(/^waiting for the network: the address of gate-[23] \(kiosk [23]\) can't be found/),
+  });
   for (const kiosk of [1, 2, 3])
     await names(kiosk, ...[1, 2, 3].map((other) => `${other === kiosk ? '127.0.1.1' : machines.address(other)} gate-${other}`));
   await sells(3, 'first', 1);
@@ -79,7 +60,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await sells(1, 'with-3', 2);
 
   // The log has the old addresses, and only the site file has the new ones.
-  for (const kiosk of [1, 3]) await site.end(kiosk);
+  await site.endAll([1, 3]);
   await machines.renumber('10.77.1');
   const { kiosks } = await place((kiosk) => `10.77.1.${kiosk}`);
   // A stranger opens a hundred silent connections to each kiosk before they link.
@@ -99,26 +80,25 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   // The router assigns new addresses while the kiosks run, and no file says so.
   for (const kiosk of [1, 2, 3]) await machines.run(kiosk, 'iptables -D INPUT -p udp --dport 5353 -j DROP');
   await machines.renumber('10.77.2');
-  await expect.poll(async () => (await site.status(1)).majority, POLL).toBe(false);
+  await site.expectStatus(1, { majority: false });
   await sells(3, 'found', 5);
 });
 
-it('the members find a kiosk that was away while the members changed', { timeout: 180_000 }, async () => {
+it('the members find a kiosk that was away while the members changed', async () => {
   await site.startAll([1, 2, 3]);
   await sells(1, 'first', 1);
   await site.end(1);
   await site.startAll([4, 5]);
   for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
-  for (const kiosk of [2, 3])
-    expect(await site.ask(4, { op: 'change', change: 'remove', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
-  for (const kiosk of [2, 3]) await site.end(kiosk);
+  for (const kiosk of [2, 3]) expect(await site.change(4, 'remove', kiosk)).toMatchObject({ ok: true });
+  await site.endAll([2, 3]);
   // Kiosk 1 has an old site file.
   await site.editSite((file) => ({ ...file, kiosks: file.kiosks.filter(({ id }) => id <= 3) }));
   await site.start(1);
   await sells(1, 'back', 2);
 });
 
-it('a kiosk waits for a correct clock and for its port', { timeout: 120_000 }, async () => {
+it('a kiosk waits for a correct clock and for its port', async () => {
   const { port } = (await site.readSite()).kiosks[0]!;
   const folder = bundleFolder(site.siteFolder, 1);
   const authority = path.join(site.siteFolder, 'authority');
@@ -135,41 +115,39 @@ it('a kiosk waits for a correct clock and for its port', { timeout: 120_000 }, a
   const busy = net.createServer().listen(port, '127.0.0.1');
   await once(busy, 'listening');
   await site.startAll([1, 2, 3]);
-  await expect.poll(() => notSelling(1), POLL).toMatch(/^the certificate of kiosk 1 is not valid on 20/);
-  expect(await buy(1, 'early')).toMatchObject({ ok: false, reason: 'no_majority', message: expect.stringContaining('correct the clock') });
+  await site.expectStatus(1, { notSelling: expect.stringMatching(/^the certificate of kiosk 1 is not valid on 20/) });
+  expect(await site.buy(1, 'early')).toMatchObject({
+    ok: false,
+    reason: 'no_majority',
+    message: expect.stringContaining('correct the clock'),
+  });
   await place({ key: ownKey, cert: ownCert });
-  await expect.poll(() => buy(1, 'first'), POLL).toMatchObject({ ok: true });
+  await site.sellsAt(1);
   expect(site.stderr(1)).toContain(`waiting for port ${port}, which another process is using`);
   busy.close();
 });
 
-it('a machine with the files of another kiosk does not take its links', { timeout: 60_000 }, async () => {
-  const at = await DiskSite.make();
-  try {
-    for (const kiosk of THREE) await at.start(kiosk);
-    for (const kiosk of THREE) await sellsAt(at, kiosk);
-    const data = `${at.data(2)}-wrong`;
-    const wrong = at.launch(2, { args: ['--data', data] });
-    const before = await at.status(2);
-    expect(await wrong.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
-    const connection = await Connection.open(await findEndpoint(data));
-    await expect
-      .poll(() => connection.execute({ op: 'status' }), POLL)
-      .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*bring this one the files of its own kiosk/) });
-    connection.close();
-    await sell(at, 2, 10);
-    const { ballot, connected } = before;
-    expect(await at.status(2)).toMatchObject({ ballot, connected });
-  } finally {
-    await at.remove();
-  }
+it('a machine with the files of another kiosk does not take its links', async () => {
+  await site.startSelling();
+  const data = `${site.data(2)}-wrong`;
+  const wrong = site.launch(2, { args: ['--data', data] });
+  const before = await site.status(2);
+  expect(await wrong.waitForLine(/it refused: kiosk 2 runs twice/)).not.toBeNull();
+  const connection = await Connection.open(await findEndpoint(data));
+  await expect
+    .poll(() => connection.execute({ op: 'status' }))
+    .toMatchObject({ notSelling: expect.stringMatching(/^kiosk 2 runs twice.*bring this one the files of its own kiosk/) });
+  connection.close();
+  await site.sell(2, 10);
+  const { ballot, connected } = before;
+  expect(await site.status(2)).toMatchObject({ ballot, connected });
 });
 
-it('a kiosk waits until its previous process has ended', { timeout: 60_000 }, async () => {
+it('a kiosk waits until its previous process has ended', async () => {
   const { pid } = await site.start(1);
   process.kill(pid, 'SIGSTOP');
   const next = site.start(1);
-  await expect.poll(() => site.stderr(1), POLL).toContain('waiting for another process to leave the data folder');
+  await expect.poll(() => site.stderr(1)).toContain('waiting for another process to leave the data folder');
   process.kill(pid, 'SIGKILL');
   expect((await next).stdout).toMatch(/^ready \{.*"kiosk":1\b/m);
 });

@@ -1,40 +1,32 @@
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Site } from '../../e2e/harness/site';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { LiveSite } from '../../e2e/harness/liveSite';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { highWaterMarkFolder } from '../site/folders';
 import { encodeTicket, saleSecret } from './testing/codes';
 
 /** What an operator does about reserves, with real processes. Each test begins with kiosk 3 alone, after one sale from its reserve. */
 
-const POLL = { timeout: 60_000, interval: 50 };
-
-let site: Site;
+let site: LiveSite;
 let sold: BuyResponse;
 let reserve: string;
 let codes: string[];
 
 const start = (...kiosks: number[]) => site.startAll(kiosks);
-const buy = (kiosk: number, n: number, id: string) => site.ask(kiosk, { op: 'buy', items: [{ n }], id });
 const admit = (code: string) => site.ask(1, { op: 'admit', code, gate: 'match' });
-
-async function typed(kiosk: number, line: string): Promise<string> {
-  const { stdout, stderr } = await site.client(kiosk, line.split(' '), { json: false });
-  return stdout + stderr;
-}
 
 async function othersGoOn(): Promise<void> {
   await site.end(3);
   await start(1, 2);
-  await expect.poll(async () => (await site.status(1)).notSelling, POLL).toBeNull();
+  await expect.poll(async () => (await site.status(1)).notSelling).toBeNull();
 }
 
 beforeEach(async () => {
-  site = await Site.create({ events: ['match=200:1200'], kiosks: 3 });
+  site = await LiveSite.create({ events: ['match=200:1200'], kiosks: 3 });
   await site.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: 10 })) }));
   await start(1, 2, 3);
-  await expect.poll(async () => (await site.status(3)).reserves?.length, POLL).toBe(3);
+  await expect.poll(async () => (await site.status(3)).reserves?.length).toBe(3);
   await site.converge([1, 2, 3]);
   await Promise.all([site.end(1), site.end(2)]);
   sold = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 2 }], id: 'first' });
@@ -42,34 +34,30 @@ beforeEach(async () => {
   const secret = await saleSecret(site, 3, 'first');
   codes = [];
   for (const number of sold.tickets) codes.push(await encodeTicket(site, { event: 'match', number, sale: sold.sale, secret }));
-}, POLL.timeout);
-afterEach(() => site.remove());
+});
 
-describe('a reserve', { timeout: 180_000 }, () => {
+describe('a reserve', () => {
   it('remembers sales and claims over a kill, and is known to the gates, the audit and show', async () => {
     const claim = { op: 'print' as const, sale: sold.sale, tickets: [{ event: 'match', number: sold.tickets[0]! }] };
     expect(await site.ask(3, claim)).toMatchObject({ copies: [0] });
     await site.end(3);
     await start(3);
-    expect(await Promise.all([buy(3, 2, 'first'), buy(3, 2, 'first'), buy(3, 1, 'first')])).toMatchObject([
-      sold,
-      sold,
-      { reason: 'id_reused' },
-    ]);
+    const repeats = await Promise.all([2, 2, 1].map((n) => site.buy(3, 'first', { n })));
+    expect(repeats).toMatchObject([sold, sold, { reason: 'id_reused' }]);
     expect(await site.ask(3, claim)).toMatchObject({ copies: [1] });
-    expect(await buy(3, 9, 'many')).toMatchObject({ reason: 'no_majority', remaining: 8 });
-    expect(await typed(3, 'status')).toContain('cut off: 8 of match left here');
+    expect(await site.buy(3, 'many', { n: 9 })).toMatchObject({ reason: 'no_majority', remaining: 8 });
+    expect(await site.text(3, 'status')).toContain('cut off: 8 of match left here');
 
     await othersGoOn();
-    expect(await typed(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
+    expect(await site.text(1, `verify ${codes[0]} --event match`)).toMatch(/^good.*not yet reported/);
     expect(await admit(codes[0]!)).toMatchObject({ ok: true, unreported: true });
-    expect(await typed(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
+    expect(await site.text(1, 'show')).toContain(`reserve ${reserve}: kiosk 3 holds 10 of match`);
 
     await start(3);
-    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect(await admit(codes[0]!)).toMatchObject({ reason: 'already_used' });
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
-    expect(await typed(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
+    expect(await site.text(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
     await site.end(2, 'SIGTERM');
     expect((await site.program('audit', [site.data(2)])).stdout).toMatch(/1 sales: 24.00 taken.*\n.*IS VERIFIED/);
   });
@@ -77,20 +65,22 @@ describe('a reserve', { timeout: 180_000 }, () => {
   it('sells nothing from a ledger that was put back; it is imported and written off', async () => {
     const ledger = path.join(site.data(3), 'ledger.db');
     const noon = await readFile(ledger);
-    const forgotten = (await buy(3, 1, 'forgotten')) as BuyResponse;
+    const forgotten = (await site.buy(3, 'forgotten')) as BuyResponse;
     await site.end(3);
     await writeFile(ledger, noon);
     await start(3);
-    expect(await buy(3, 1, 'again')).toMatchObject({ reason: 'no_majority' });
+    expect(await site.buy(3, 'again')).toMatchObject({ reason: 'no_majority' });
 
     await start(1, 2);
-    await expect.poll(async () => (await site.status(1)).warnings.join(), POLL).toContain(`write-off ${reserve}`);
+    await expect.poll(async () => (await site.status(1)).warnings.join()).toContain(`write-off ${reserve}`);
     await site.askUntilOk(1, { op: 'change', change: 'readmit', kiosk: 3 });
-    expect(await typed(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
+    expect(await site.text(1, `import ${site.siteFile}`)).toContain('is not a readable ledger');
     const line = `import ${path.join(site.data(3), 'aside/1/ledger.db')}`;
-    expect(await typed(1, line)).toContain(`sale ${sold.sale}`);
-    expect(await typed(1, line)).toContain('no new sales');
-    expect(await typed(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(/7 of match .* back, 1 of match .* out of sale/);
+    expect(await site.text(1, line)).toContain(`sale ${sold.sale}`);
+    expect(await site.text(1, line)).toContain('no new sales');
+    expect(await site.text(1, `write-off ${reserve} match=${forgotten.tickets[0]}`)).toMatch(
+      /7 of match .* back, 1 of match .* out of sale/,
+    );
     expect((await site.converge([1, 2, 3])).state.events).toMatchObject([{ sold: 2, heldBack: 1, remaining: 197 }]);
     expect((await site.status(1)).warnings).toEqual([]);
   });
@@ -100,10 +90,10 @@ describe('a reserve', { timeout: 180_000 }, () => {
     const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));
     await rm(path.join(highWaterMarkFolder(), `ledger-${incarnation}`));
     await start(1, 3);
-    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales, POLL).toBe(1);
+    await expect.poll(async () => (await site.status(3)).reserve?.reported?.sales).toBe(1);
     expect((await site.status(3)).warnings.join()).toContain(`write-off ${reserve}`);
-    expect(await typed(3, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
-    await expect.poll(() => site.status(3), POLL).toMatchObject({ warnings: [], reserve: { left: [{ n: 10 }] } });
+    expect(await site.text(3, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    await site.expectStatus(3, { warnings: [], reserve: { left: [{ n: 10 }] } });
   });
 
   it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
@@ -115,11 +105,11 @@ describe('a reserve', { timeout: 180_000 }, () => {
     await site.program('restore', [backup, '3', '--nothing-since', ...place]);
     await start(3);
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'next' });
-    expect(await buy(3, 2, 'first')).toMatchObject({ sale: sold.sale, tickets: sold.tickets });
+    expect(await site.buy(3, 'first', { n: 2 })).toMatchObject({ sale: sold.sale, tickets: sold.tickets });
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
     await rm(site.data(1), { recursive: true });
     await start(1);
-    await typed(3, 'add_kiosk 1');
+    await site.text(3, 'add_kiosk 1');
     expect((await site.converge([1, 3])).state.events).toMatchObject([{ sold: 3 }]);
   });
 
@@ -129,28 +119,28 @@ describe('a reserve', { timeout: 180_000 }, () => {
     const { id, items } = (await site.status(1)).reserves![0]!;
     const forged = await encodeTicket(site, { event: 'match', number: items[0]!.tickets[0]!, sale: `${id}001`, secret: 1 });
     await site.program('site', ['stolen', site.siteFolder, '3']);
-    await expect.poll(() => typed(1, 'status'), POLL).toContain(', stolen');
+    await expect.poll(() => site.text(1, 'status')).toContain(', stolen');
     expect(await admit(codes[1]!)).toMatchObject({ said: { code: 'ticket_of_thief' } });
     await expect
-      .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }), POLL)
+      .poll(() => site.ask(1, { op: 'verify', code: forged, gate: 'match' }))
       .toMatchObject({ said: { code: 'not_reported_by' } });
     expect((await site.converge([1, 2])).state.events).toMatchObject([{ heldBack: 10, remaining: 190 }]);
   });
 });
 
-describe('a kiosk that restarts without a network sells nothing', { timeout: 180_000 }, () => {
+describe('a kiosk that restarts without a network sells nothing', () => {
   /** Kills all kiosks as soon as kiosk 3 gives this reason, and starts only kiosk 3 again. */
   async function expectToRemember(reason: RegExp, startThird: () => Promise<unknown> = () => start(3)): Promise<void> {
     await startThird();
     await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
     await site.endAll([3, 1, 2]);
     await startThird();
-    expect(await buy(3, 1, 'twice')).toMatchObject({ ok: false });
-    await expect.poll(async () => (await site.status(3)).notSelling, POLL).toMatch(reason);
+    expect(await site.buy(3, 'twice')).toMatchObject({ ok: false });
+    await expect.poll(async () => (await site.status(3)).notSelling).toMatch(reason);
   }
 
   async function expectToSellOfflineAgain(): Promise<void> {
-    await expect.poll(async () => (await site.status(3)).reserve, POLL).toMatchObject({ unreported: [], left: [{ n: 10 }] });
+    await expect.poll(async () => (await site.status(3)).reserve).toMatchObject({ unreported: [], left: [{ n: 10 }] });
     await site.askUntilOk(3, { op: 'buy', items: [{ n: 1 }], id: 'online' });
     await Promise.all([site.end(1), site.end(2)]);
     await site.end(3, 'SIGTERM');
@@ -161,7 +151,7 @@ describe('a kiosk that restarts without a network sells nothing', { timeout: 180
   it('after it has heard of its removal, until it is added again', async () => {
     await othersGoOn();
     await site.askUntilOk(1, { op: 'change', change: 'remove', kiosk: 3 });
-    expect(await typed(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
+    expect(await site.text(1, `write-off ${reserve} match=${sold.tickets[1]}`)).toMatch(/8 of match .* back/);
     await expectToRemember(/removed/);
     expect(await site.status(3)).toMatchObject({ role: 'removed' });
     expect(await site.ask(3, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ said: { code: 'recover_removed' } });

@@ -1,11 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { open, rename } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { Site } from '../../e2e/harness/site';
+import { LiveSite } from '../../e2e/harness/liveSite';
 
-it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site file hangs', { timeout: 60_000 }, async () => {
-  const site = await Site.create({ kiosks: 1 });
-  onTestFinished(() => site.remove());
+it.skipIf(process.platform === 'win32')('a kiosk sells while a read of its site file hangs', async () => {
+  const site = await LiveSite.create({ kiosks: 1 });
   await site.start(1);
   await site.askUntilOk(1, { op: 'buy', items: [{ n: 1 }], id: 'before' });
   execFileSync('mkfifo', [`${site.siteFile}.pipe`]);

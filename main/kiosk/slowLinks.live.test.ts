@@ -1,9 +1,7 @@
-import { afterEach, expect, it, type TestContext } from 'vitest';
-import { DiskSite } from '../../e2e/harness/diskSite';
-import { byRole, checkBooks, sellsAt, sellUpTo, THREE } from '../../e2e/harness/sales';
+import { expect, it, type TestContext } from 'vitest';
+import { LiveSite, orSkip, THREE } from '../../e2e/harness/liveSite';
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
-import { skipBecause } from '../../shared/testing/skip';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
 
@@ -15,38 +13,34 @@ const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; re
   { name: 'one packet of ten lost', line: { delayMs: 5, lost: 0.05 } },
   { name: 'kiosk 1 heard late', line: {}, from1: { delayMs: 600 } },
 ];
-const POLL = { timeout: 60_000, interval: 100 };
 /** With a round trip of 2 s a sale at a follower takes 4 s, and one that waits for a new leader 7 s. */
 const SALE_MS = 15_000;
 /** One campaign for each leader, and some that collide. */
 const ROUNDS_MAX = 6;
 
-const open: { close(): Promise<void> }[] = [];
-afterEach(async () => {
-  await Promise.all(open.splice(0).map((one) => one.close()));
-});
-
+/** Returns a site whose kiosks are linked by a network that can be slowed down. */
 async function openSite(context: TestContext) {
-  const network = await SlowNetwork.open(THREE);
-  if (typeof network === 'string') return skipBecause(context, network);
-  const site = await DiskSite.make();
-  open.push({ close: () => site.remove().then(() => network.close()) });
+  const network = orSkip(context, await SlowNetwork.open(THREE));
+  context.onTestFinished(() => network.close());
+  const site = await LiveSite.create({ kiosks: 3 });
   await site.placeOn(network);
   return { network, site };
 }
 
-it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', { timeout: 180_000 }, async (context) => {
+it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', async (context) => {
   const tryOut = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
     const { network, site } = await openSite(context);
     for (const kiosk of THREE) network.set(kiosk, line);
     network.set(1, from1, ['from']);
     const sellAt = async (kiosk: number) => {
       const id = site.newId();
-      await expect.poll(() => site.buy(kiosk, id, SALE_MS), { ...POLL, message: `${name}, kiosk ${kiosk}` }).toMatchObject({ ok: true });
+      await expect
+        .poll(() => site.buy(kiosk, id, { timeoutMs: SALE_MS }), { message: `${name}, kiosk ${kiosk}` })
+        .toMatchObject({ ok: true });
     };
     await site.startAll(THREE);
     await Promise.all(THREE.map(sellAt));
-    const [leader, ...others] = await byRole(site, THREE, 'leader');
+    const [leader, ...others] = await site.byRole('leader');
     await site.end(leader);
     await Promise.all(others.map(sellAt));
     const { ballot } = await site.status(others[0]!);
@@ -55,14 +49,12 @@ it('three kiosks on a slow network elect a leader, sell, and continue after it w
   await Promise.all(NETWORKS.map(tryOut));
 });
 
-it('a kiosk that was off catches up over a slow link and says so, while the others sell', {
-  timeout: 180_000,
-}, async (context) => {
+it('S1: a kiosk that was off catches up over a slow link and says so, installs a snapshot, and fetches the older history', async (context) => {
   const { network, site } = await openSite(context);
   await site.startAll(THREE);
-  await sellsAt(site, 3);
+  await site.sellsAt(3, 'first');
   await site.end(3);
-  await sellUpTo(site, 1, 2_500, 2);
+  await site.sellUpTo(1, 2_500, 2);
   const { applied } = await site.status(1);
   network.set(3, { delayMs: 150, kbitPerSecond: 1_000 });
   const first = network.received(3);
@@ -72,24 +64,30 @@ it('a kiosk that was off catches up over a slow link and says so, while the othe
     responses.push(await site.buy(3));
     return (await site.status(3)).applied;
   };
-  await expect.poll(sellAndLook, POLL).toBeGreaterThanOrEqual(applied);
+  await expect.poll(sellAndLook).toBeGreaterThanOrEqual(applied);
   const isBehind = { reason: 'no_majority', message: expect.stringContaining('this kiosk is far behind') };
   expect(responses).toContainEqual(expect.objectContaining(isBehind));
   expect(network.received(3) - first).toBeLessThan(2_000_000);
 
   // It needs a snapshot now, and the site needs its vote before the snapshot has arrived.
   await site.end(3);
-  await sellUpTo(site, 1, 17_000, 20);
+  await site.sellUpTo(1, 17_000, 20);
   network.set(3, { delayMs: 20, kbitPerSecond: 2_000 });
   const second = network.received(3);
   const returned = await site.start(3);
-  await expect.poll(() => network.received(3) - second, POLL).toBeGreaterThan(200_000);
+  await expect.poll(() => network.received(3) - second).toBeGreaterThan(200_000);
   await site.end(2);
-  await sellsAt(site, 1);
+  await site.sellsAt(1);
   expect(await returned.waitForLine(/far behind and continues from the state of slot/)).not.toBeNull();
   expect(network.received(3) - second).toBeLessThan(4_000_000);
   // The older history comes last.
   network.set(3, {});
-  await expect.poll(async () => (await site.show(3)).firstSlot, POLL).toBe(1);
-  await checkBooks(site, [1, 3]);
+  await expect.poll(async () => (await site.show(3)).firstSlot).toBe(1);
+  expect(await site.checkBooks([1, 3])).toContainEqual(expect.objectContaining({ slot: 1, kind: 'founding' }));
+  // After a restart both continue from their snapshots, which still know the oldest requests.
+  await site.endAll([1, 3]);
+  await site.startAll([1, 3]);
+  expect(await site.sellsAt(3, 'first')).toEqual([1]);
+  await site.sellsAt(3);
+  expect(await site.event(3)).toMatchObject({ sold: site.sold.size });
 });

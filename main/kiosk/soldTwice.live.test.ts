@@ -1,14 +1,12 @@
 import { cp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, describe, expect, it, type TestContext } from 'vitest';
-import { DiskSite } from '../../e2e/harness/diskSite';
+import { describe, expect, it, type TestContext } from 'vitest';
 import { Hosts } from '../../e2e/harness/hosts';
-import { checkBooks, POLL, sell, sellsAt, THREE } from '../../e2e/harness/sales';
-import { type LaunchOptions, Site } from '../../e2e/harness/site';
+import { LiveSite, orSkip, THREE } from '../../e2e/harness/liveSite';
+import type { LaunchOptions } from '../../e2e/harness/site';
 import { slowFile, withoutStrace } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { LOCALITY } from '../../shared/testing/locality';
-import { skipBecause } from '../../shared/testing/skip';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { HASH_INTERVAL } from '../paxos';
@@ -25,30 +23,20 @@ const LATE_CLOCK: LaunchOptions = {
 
 /** Situations that could lead to tickets being sold twice, with real processes. */
 
-let site: DiskSite;
-afterEach(() => site?.remove());
-
-async function started(hosts: Hosts | null = null): Promise<void> {
-  site = await DiskSite.make();
-  if (hosts !== null) await site.placeOn(hosts);
-  await site.startAll(THREE);
-  for (const kiosk of THREE) await sellsAt(site, kiosk);
-}
-
 /** Starts three kiosks, each on a host that can be cut off. */
-async function startedApart(context: TestContext): Promise<Hosts> {
-  const hosts = await Hosts.open(THREE);
-  if (typeof hosts === 'string') skipBecause(context, hosts);
+async function openOnHosts(context: TestContext) {
+  const hosts = orSkip(context, await Hosts.open(THREE));
   context.onTestFinished(() => hosts.close());
-  await started(hosts);
-  return hosts;
+  const site = await LiveSite.create({ kiosks: 3 });
+  await site.placeOn(hosts);
+  return { hosts, site: await site.startSelling() };
 }
 
 /** Makes data folders of three kiosks of one site with different logs. */
-async function foundApart(processes: Site, buyers: readonly string[]): Promise<void> {
-  const { uid, kiosks, events } = await processes.readSite();
+async function foundApart(site: LiveSite, buyers: readonly string[]): Promise<void> {
+  const { uid, kiosks, events } = await site.readSite();
   const stores = await Promise.all(
-    THREE.map((kiosk) => Store.open({ folder: processes.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
+    THREE.map((kiosk) => Store.open({ folder: site.data(kiosk), marksFolder: highWaterMarkFolder(), kiosk, uid })),
   );
   const members = stores.map(({ incarnation }, index) => {
     const { id: kiosk, ...address } = kiosks[index]!;
@@ -71,36 +59,35 @@ function sale(slot: number, clerk: string): Value {
   return { kind: 'batch', at: 0, commands: [{ op: 'buy', requestId: `sale-${slot}`, kiosk: 1, clerk, issued: 1, at: 0, items }] };
 }
 
-async function lead(kiosk: number): Promise<void> {
+async function lead(site: LiveSite, kiosk: number): Promise<void> {
   await expect
     .poll(async () => {
       await site.ask(2, { op: 'change', change: 'leader', kiosk });
       return (await site.status(kiosk)).leader;
-    }, POLL)
+    })
     .toBe(kiosk);
 }
 
 /** Checks that each number was sold once. */
-function numbers(): readonly number[] {
+function expectEachOnce(site: LiveSite): void {
   const all = [...site.sold.values()].flat().sort((a, b) => a - b);
   expect(new Set(all).size, `sold twice: ${all.join(' ')}`).toBe(all.length);
-  return all;
 }
 
 async function written(folder: string): Promise<string> {
   return (await Promise.all((await readdir(folder)).map((name) => readFile(path.join(folder, name), 'utf8')))).join('');
 }
 
-describe('nothing is sold twice', { timeout: 90_000 }, () => {
+describe('nothing is sold twice', () => {
   it("after a kiosk's data folder was replaced by an older copy, while all other kiosks were down", async () => {
-    await started();
+    const site = await LiveSite.open();
     await site.end(2);
     const copy = path.join(path.dirname(site.data(2)), 'copy');
     await cp(site.data(2), copy, { recursive: true, preserveTimestamps: true, filter: (file) => !file.endsWith('.sock') });
     await site.start(2);
     await site.end(3);
-    await sellsAt(site, 2);
-    await sell(site, 1, 4);
+    await site.sellsAt(2);
+    await site.sell(1, 4);
     await site.endAll([1, 2]);
     for (const name of await readdir(site.data(2))) await rm(path.join(site.data(2), name), { recursive: true });
     await cp(copy, site.data(2), { recursive: true, preserveTimestamps: true });
@@ -112,105 +99,99 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
     site.unknown.delete('too-early');
     await site.start(1);
     expect(await site.client(1, ['change', 'readmit', '2'])).toMatchObject({ status: 0 });
-    for (const kiosk of THREE) await sellsAt(site, kiosk);
-    await checkBooks(site, THREE);
+    for (const kiosk of THREE) await site.sellsAt(kiosk);
+    await site.checkBooks();
   });
 
   it('by a kiosk that was only cut off when it was recovered: it stops, and the majority continues', async (context) => {
-    const hosts = await startedApart(context);
+    const { hosts, site } = await openOnHosts(context);
     await hosts.unplug(3);
-    await expect.poll(() => site.status(3), POLL).toMatchObject({ majority: false });
-    await sellsAt(site, 1);
-    await sell(site, 1, 3);
+    await site.expectStatus(3, { majority: false });
+    await site.sellsAt(1);
+    await site.sell(1, 3);
     // The operator knows of no other tickets.
     expect(await site.client(3, ['recover', 'test', 'match=3'])).toMatchObject({ status: 0 });
-    await sell(site, 3, 3);
-    await sell(site, 2, 3);
-    numbers();
+    await site.sell(3, 3);
+    await site.sell(2, 3);
+    expectEachOnce(site);
 
     await hosts.plugIn(3);
-    await expect
-      .poll(() => site.status(3), POLL)
-      .toMatchObject({
-        role: 'faulty',
-        problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
-      });
-    for (const kiosk of [1, 2]) await sell(site, kiosk, 2);
-    numbers();
+    await site.expectStatus(3, {
+      role: 'faulty',
+      problem: expect.stringMatching(/kiosks 1 and 2 are still selling.*--rejoin, then use change readmit 3 at kiosk 1/),
+    });
+    for (const kiosk of [1, 2]) await site.sell(kiosk, 2);
+    expectEachOnce(site);
     await site.end(3, 'SIGTERM');
     await site.start(3, { args: ['--rejoin'] });
     expect(await site.client(1, ['change', 'readmit', '3'])).toMatchObject({ status: 0 });
-    await sellsAt(site, 3);
-    numbers();
+    await site.sellsAt(3);
+    expectEachOnce(site);
   });
 
   it('by a leader that was cut off during a sale and then recovered, also if all are restarted before they meet', async (context) => {
-    const hosts = await startedApart(context);
-    await lead(3);
+    const { hosts, site } = await openOnHosts(context);
+    await lead(site, 3);
     await hosts.unplug(3);
-    expect(await site.buy(3, 'open', 1_000)).toMatchObject({ ok: false, reason: 'timeout' });
-    await expect.poll(() => site.status(3), POLL).toMatchObject({ majority: false });
-    await sellsAt(site, 1);
+    expect(await site.buy(3, 'open', { timeoutMs: 1_000 })).toMatchObject({ ok: false, reason: 'timeout' });
+    await site.expectStatus(3, { majority: false });
+    await site.sellsAt(1);
     expect(await site.client(3, ['recover', 'test', 'match=4'])).toMatchObject({ status: 0 });
     expect(await site.buy(3, 'open')).toMatchObject({ ok: true });
-    await sellsAt(site, 1);
+    await site.sellsAt(1);
     await site.endAll(THREE);
     await hosts.plugIn(3);
     await site.startAll(THREE);
-    await expect
-      .poll(() => site.status(3), POLL)
-      .toMatchObject({ role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
-    for (const kiosk of [1, 2]) await sellsAt(site, kiosk);
-    numbers();
+    await site.expectStatus(3, { role: 'faulty', problem: expect.stringMatching(/kiosks 1 and 2 are still selling/) });
+    for (const kiosk of [1, 2]) await site.sellsAt(kiosk);
+    expectEachOnce(site);
   });
 
   it('by lost members that come back, even if the clock was an hour behind at the recovery', async () => {
-    await started();
+    const site = await LiveSite.open();
     await site.endAll(THREE);
     await site.start(1, LATE_CLOCK);
     expect(await site.client(1, ['recover', 'test', 'match=0'])).toMatchObject({ status: 0 });
-    await sellsAt(site, 1);
+    await site.sellsAt(1);
     await site.end(1);
     await site.start(1);
-    await sellsAt(site, 1);
+    await site.sellsAt(1);
     await site.startAll([2, 3]);
-    for (const kiosk of [2, 3])
-      await expect.poll(() => site.status(kiosk), POLL).toMatchObject({ problem: expect.stringMatching(/after a recovery without kiosk/) });
-    await sell(site, 1, 2);
-    numbers();
+    for (const kiosk of [2, 3]) await site.expectStatus(kiosk, { problem: expect.stringMatching(/after a recovery without kiosk/) });
+    await site.sell(1, 2);
+    expectEachOnce(site);
   });
 
   it('after a recovery at a leader whose disk was slower than those of the others', async (context) => {
-    const reason = await withoutStrace();
-    if (reason !== null) skipBecause(context, reason);
-    site = await DiskSite.make();
+    orSkip(context, await withoutStrace());
+    const site = await LiveSite.create();
     await Promise.all([site.start(1, slowFile(path.join(site.data(1), 'journal-000001.db'), 400)), site.start(2), site.start(3)]);
-    for (const kiosk of THREE) await sellsAt(site, kiosk);
-    await lead(1);
-    for (let sale = 0; sale < 3; sale += 1) await sellsAt(site, 1);
+    for (const kiosk of THREE) await site.sellsAt(kiosk);
+    await lead(site, 1);
+    for (let sale = 0; sale < 3; sale += 1) await site.sellsAt(1);
     // The journal still waits for the disk, but the history already has the sale.
-    await expect.poll(() => written(path.join(site.data(1), 'archive')), POLL).toContain([...site.sold.keys()].at(-1));
+    await expect.poll(() => written(path.join(site.data(1), 'archive'))).toContain([...site.sold.keys()].at(-1));
     await site.endAll(THREE);
-    numbers();
+    expectEachOnce(site);
 
     await site.start(1);
     expect(await site.client(1, ['recover', 'test', 'match=1'])).toMatchObject({ status: 0 });
     const later = [await site.buy(1), await site.buy(1)].flatMap((response) => (response as BuyResponse).tickets);
     expect(later).toHaveLength(2);
-    numbers();
+    expectEachOnce(site);
     const log = await site.log(1);
     expect(log.map(({ slot }) => slot)).toEqual(log.map((_, index) => index + 1));
     expect(log.flatMap(({ commands }) => commands.filter(({ op }) => op === 'buy'))).toHaveLength(site.sold.size);
   });
 
   it('by kiosks that lost all their data: they found no new site, and can be restored from old data', async () => {
-    await started();
+    const site = await LiveSite.open();
     await site.endAll(THREE);
     // As if a disk was not mounted.
     for (const kiosk of THREE) await rename(site.data(kiosk), `${site.data(kiosk)}-old`);
     await site.startAll(THREE);
     await expect
-      .poll(() => site.buy(1, 'lost'), POLL)
+      .poll(() => site.buy(1, 'lost'))
       .toMatchObject({ ok: false, message: expect.stringMatching(/neither here nor at a kiosk that is reached/) });
     await site.end(1, 'SIGTERM');
     await rm(site.data(1), { recursive: true });
@@ -219,30 +200,23 @@ describe('nothing is sold twice', { timeout: 90_000 }, () => {
     });
     await site.start(1);
     for (const kiosk of [2, 3]) {
-      await expect.poll(() => site.client(1, ['add_kiosk', String(kiosk)]), POLL).toMatchObject({ status: 0 });
-      await sellsAt(site, kiosk);
+      await expect.poll(() => site.client(1, ['add_kiosk', String(kiosk)])).toMatchObject({ status: 0 });
+      await site.sellsAt(kiosk);
     }
-    numbers();
+    expectEachOnce(site);
   });
 
   it('by kiosks with different states: the wrong one stops, also after a restart', async () => {
-    const processes = await Site.create({ kiosks: 3 });
-    try {
-      await foundApart(processes, ['ann', 'ben', 'ben']);
-      await processes.startAll(THREE);
-      expect(await processes.process(1).ended).toBe(FATAL_STATUS);
-      expect(processes.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);
-      await processes.start(1);
-      expect(processes.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
-      await expect.poll(() => processes.ask(2, { op: 'change', change: 'readmit', kiosk: 1 }), POLL).toMatchObject({ ok: true });
-      await expect.poll(() => processes.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'on' }), POLL).toMatchObject({ ok: true });
-      expect(
-        await processes.program('audit', [...THREE.map((kiosk) => processes.data(kiosk)), '--site', processes.siteFile]),
-      ).toMatchObject({
-        status: 0,
-      });
-    } finally {
-      await processes.remove();
-    }
+    const site = await LiveSite.create({ kiosks: 3 });
+    await foundApart(site, ['ann', 'ben', 'ben']);
+    await site.startAll(THREE);
+    expect(await site.process(1).ended).toBe(FATAL_STATUS);
+    expect(site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64/);
+    await site.start(1);
+    expect(site.stderr(1)).toMatch(/The data were put aside in .*change readmit 1/);
+    await expect.poll(() => site.change(2, 'readmit', 1)).toMatchObject({ ok: true });
+    await site.sellsAt(1);
+    const folders = THREE.map((kiosk) => site.data(kiosk));
+    expect(await site.program('audit', [...folders, '--site', site.siteFile])).toMatchObject({ status: 0 });
   });
 });

@@ -18,7 +18,6 @@ import { officeDay } from './testing/officeDay';
 
 /** From the kept release, with the data that it wrote, to the current sources. */
 
-const POLL = { timeout: 120_000, interval: 100 };
 const KIOSKS = [1, 2, 3];
 const NEXT = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest gap between sales while a kiosk restarts. On a busy machine an election takes time. */
@@ -119,8 +118,8 @@ describe('the kept release', () => {
     const keep: Request = { op: 'event', action: { kind: 'change', event: 'match', keep: 5 } };
     expect(await site.ask(1, keep)).toMatchObject({ said: { code: 'not_yet' } });
     await start(PROGRAMS, [3]);
-    await expect.poll(() => site.ask(1, keep), POLL).toMatchObject({ ok: true });
-    await expect.poll(async () => (await site.status(1)).reserves?.length, POLL).toBe(3);
+    await expect.poll(() => site.ask(1, keep)).toMatchObject({ ok: true });
+    await expect.poll(async () => (await site.status(1)).reserves?.length).toBe(3);
   });
 
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
@@ -130,28 +129,28 @@ describe('the kept release', () => {
     const before = sold(await site.converge(KIOSKS));
     const note = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
-    await expect.poll(() => clerk.sold, POLL).toBeGreaterThan(CALM_SALES);
+    await expect.poll(() => clerk.sold).toBeGreaterThan(CALM_SALES);
     const calmGapMs = clerk.longestGapMs;
 
     const lead = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
-      return expect.poll(async () => (await site.status(1)).leader, POLL).toBe(kiosk);
+      return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
     };
     for (const kiosk of KIOSKS) {
       const running = clerk.sold;
       expect(await site.end(kiosk, 'SIGTERM')).toBe(0);
       // The others continue without it.
-      await expect.poll(() => clerk.sold, POLL).toBeGreaterThan(running + 3);
+      await expect.poll(() => clerk.sold).toBeGreaterThan(running + 3);
       expect(await versions(KIOSKS.find((other) => other !== kiosk)!)).not.toContain(NEXT.commands);
       if (kiosk === 3) {
         // An old kiosk that is far behind learns the state from a snapshot of the next program.
         await start(old, [5]);
-        await expect.poll(() => site.stderr(5), POLL).toContain('continues from the state of slot');
+        await expect.poll(() => site.stderr(5)).toContain('continues from the state of slot');
       }
       await start(next, [kiosk]);
-      await expect.poll(() => site.status(kiosk), POLL).toMatchObject({ version: NEXT.app, majority: true });
+      await expect.poll(() => site.status(kiosk)).toMatchObject({ version: NEXT.app, majority: true });
       const { committed } = await site.status(KIOSKS.find((other) => other !== kiosk)!);
-      await expect.poll(async () => (await site.status(kiosk)).applied, POLL).toBeGreaterThanOrEqual(committed);
+      await expect.poll(async () => (await site.status(kiosk)).applied).toBeGreaterThanOrEqual(committed);
       if (kiosk !== 1) continue;
       // Now kiosk 1 has the next program, and the others have the old one.
       await lead(1);
@@ -160,9 +159,9 @@ describe('the kept release', () => {
       await officeDay(site, 1, 'old-leads');
       expect(await site.ask(1, note)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
     }
-    await expect.poll(() => versions(1), POLL).toContain(NEXT.commands);
+    await expect.poll(() => versions(1)).toContain(NEXT.commands);
     const updated = clerk.sold;
-    await expect.poll(() => clerk.sold, POLL).toBeGreaterThan(updated + 3);
+    await expect.poll(() => clerk.sold).toBeGreaterThan(updated + 3);
     await clerk.stop();
     expect(clerk.refusals).toEqual([]);
     process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
@@ -176,13 +175,13 @@ describe('the kept release', () => {
     expect(await audit([history], null)).toMatchObject([{ finding: null, problems: [] }]);
 
     // The old program says what to do, and disturbs nobody.
-    await expect.poll(() => site.status(5), POLL).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
+    await expect.poll(() => site.status(5)).toMatchObject({ role: 'faulty', problem: expect.stringMatching(UPDATE) });
     const { sale } = await site.askUntilOk<BuyResponse>(3, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'last' });
     await site.askUntilOk(3, { ...note, sale, id: 'noted' } as Request);
     await site.end(3, 'SIGTERM');
     // It does not start with a journal that it can't read. If the disk was slow, the journal does not have the note yet.
     await start(old, [3]).then(
-      () => expect.poll(async () => (await site.status(3)).problem, POLL).toMatch(UPDATE),
+      () => expect.poll(async () => (await site.status(3)).problem).toMatch(UPDATE),
       ({ message }: Error) => expect(message).toMatch(UPDATE),
     );
     expect(await readdir(site.data(3))).not.toContain('aside');

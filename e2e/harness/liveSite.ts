@@ -1,0 +1,206 @@
+import { expect, onTestFinished, type TestContext } from 'vitest';
+import type { LogEntryView } from '../../shared/api/log';
+import type { Request } from '../../shared/api/requests';
+import type { Response, ShowResponse } from '../../shared/api/responses';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { BUY_TIMEOUT_MS } from '../../shared/commands/fields';
+import { skipBecause } from '../../shared/testing/skip';
+import { Connections } from './connections';
+import { type LaunchOptions, Site, type SiteOptions } from './site';
+
+export const THREE = [1, 2, 3] as const;
+/** A short timeout keeps sales flowing while a kiosk is killed. A request that times out is recorded as unknown. */
+const SHORT_TIMEOUT_MS = 500;
+/** Long enough for a new kiosk to catch up on a busy machine. */
+const CHANGE_TIMEOUT_MS = 60_000;
+
+export type Role = 'leader' | 'follower';
+
+/** Returns `value`, unless it is a string: that is the reason why the test can't run on this machine, and the test is skipped. */
+export function orSkip<T>(context: TestContext, value: T | string): T {
+  return typeof value === 'string' ? skipBecause(context, value) : value;
+}
+
+/** The site of a live test. It records the sales that its kiosks acknowledge, and is removed when the test ends. */
+export class LiveSite extends Site {
+  /** The acknowledged tickets by request id. */
+  readonly sold = new Map<string, readonly number[]>();
+  /** The ids of the requests whose outcome is unknown. */
+  readonly unknown = new Set<string>();
+  private readonly connections = new Connections(this);
+  private counter = 0;
+
+  protected constructor() {
+    super();
+    onTestFinished(() => this.remove());
+  }
+
+  /** Creates a site, and starts no kiosk. Unless `options` name events, it has 100,000 tickets of `match`. */
+  static override create(options?: SiteOptions): Promise<LiveSite> {
+    return new LiveSite().createFiles(options);
+  }
+
+  /** Creates a site, starts kiosks 1 to 3, and sells tickets 1 to 3: one at each kiosk. */
+  static async open(options?: SiteOptions): Promise<LiveSite> {
+    return (await LiveSite.create(options)).startSelling();
+  }
+
+  override createFiles(options?: SiteOptions): Promise<this> {
+    return super.createFiles({ events: ['match=100000:1200'], ...options });
+  }
+
+  /** Starts kiosks 1 to 3, and sells one ticket at each. */
+  async startSelling(options?: LaunchOptions): Promise<this> {
+    await this.startAll(THREE, options);
+    for (const kiosk of THREE) await this.sellsAt(kiosk);
+    return this;
+  }
+
+  /** Sends a request over a connection that stays open. If the kiosk is not running, the response has the reason `unreachable`. */
+  override ask(kiosk: number, request: Request): Promise<Response> {
+    return this.connections.ask(kiosk, request);
+  }
+
+  /** Runs a line with the command-line client. Returns the last response, with the client's exit status as `exit`. */
+  async command(kiosk: number, line: string): Promise<Record<string, unknown>> {
+    const { responses, status } = await this.client(kiosk, line.split(' '));
+    return { ...responses.at(-1), exit: status };
+  }
+
+  /** Runs a line with the command-line client, and returns what it prints for people. */
+  async text(kiosk: number, line: string): Promise<string> {
+    const { stdout, stderr } = await this.client(kiosk, line.split(' '), { json: false });
+    return stdout + stderr;
+  }
+
+  /** Asks the kiosk `at` to add, remove or readmit `kiosk`, or to make it the leader. */
+  change(at: number, change: 'add' | 'remove' | 'readmit' | 'leader', kiosk: number): Promise<Response> {
+    return this.ask(at, { op: 'change', change, kiosk, timeoutMs: CHANGE_TIMEOUT_MS });
+  }
+
+  newId(): string {
+    this.counter += 1;
+    return `sale-${this.counter}`;
+  }
+
+  /** Asks once for `n` tickets, and records the outcome. */
+  async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = BUY_TIMEOUT_MS } = {}): Promise<Response> {
+    const response = await this.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs });
+    if (response.ok) {
+      this.sold.set(id, (response as BuyResponse).tickets);
+      this.unknown.delete(id);
+    } else if (response.reason === 'timeout') this.unknown.add(id);
+    return response;
+  }
+
+  /** Repeats one request for `n` tickets until the kiosk sells them. Returns their numbers. */
+  async sellsAt(kiosk: number, id = this.newId(), n = 1): Promise<readonly number[]> {
+    await expect.poll(() => this.buy(kiosk, id, { n })).toMatchObject({ ok: true });
+    return this.sold.get(id)!;
+  }
+
+  /** Sells single tickets one after another. Each request must succeed at the first attempt. */
+  async sell(kiosk: number, count: number): Promise<void> {
+    for (let sale = 0; sale < count; sale += 1) {
+      const response = await this.buy(kiosk);
+      expect(response.ok, JSON.stringify(response)).toBe(true);
+    }
+  }
+
+  /** Sells single tickets, `atOnce` at a time, until `total` sales are acknowledged. */
+  async sellUpTo(kiosk: number, total: number, atOnce = 1_024): Promise<void> {
+    while (this.sold.size < total) {
+      const ids = Array.from({ length: Math.min(total - this.sold.size, atOnce) }, () => this.newId());
+      await Promise.all(ids.map((id) => this.buy(kiosk, id)));
+      // On a busy machine some requests get no answer. They are repeated with the same ids.
+      for (const id of ids.filter((open) => !this.sold.has(open))) await this.sellsAt(kiosk, id);
+    }
+  }
+
+  /** Sells at these kiosks while `work` runs, or until a kiosk has stopped or died. Returns the result of `work`. */
+  async whileSelling<T>(kiosks: readonly number[], work: () => Promise<T>): Promise<T> {
+    let isOver = false;
+    const sellers = kiosks.map(async (kiosk) => {
+      while (!isOver) {
+        const response = await this.buy(kiosk, this.newId(), { timeoutMs: SHORT_TIMEOUT_MS });
+        if (!response.ok && (response.reason === 'faulty' || response.reason === 'unreachable')) return;
+      }
+    });
+    try {
+      return await work();
+    } finally {
+      isOver = true;
+      await Promise.all(sellers);
+    }
+  }
+
+  /** Waits until the kiosk's status has these fields. */
+  async expectStatus(kiosk: number, fields: object): Promise<void> {
+    await expect.poll(() => this.status(kiosk), { message: `the status of kiosk ${kiosk}` }).toMatchObject(fields);
+  }
+
+  /** Waits until the first of the kiosks knows a leader. Returns the kiosks, beginning with one that has this role. */
+  async byRole(role: Role, kiosks: readonly number[] = THREE): Promise<readonly [number, number, number]> {
+    let leader: number | null = null;
+    while (!kiosks.includes(leader ?? 0)) {
+      await this.expectStatus(kiosks[0]!, { leader: expect.toBeOneOf([...kiosks]) });
+      ({ leader } = await this.status(kiosks[0]!));
+    }
+    const first = kiosks.find((kiosk) => (kiosk === leader) === (role === 'leader'))!;
+    return [first, ...kiosks.filter((kiosk) => kiosk !== first)] as [number, number, number];
+  }
+
+  /** Returns a kiosk's state, by default with its newest entry. @throws Error if the kiosk refuses */
+  async show(kiosk: number, range: { last: number } | { from: number } = { last: 1 }): Promise<ShowResponse> {
+    const response = await this.ask(kiosk, { op: 'show', ...range });
+    if (!response.ok) throw new Error(`kiosk ${kiosk}: ${response.message}`);
+    return response as ShowResponse;
+  }
+
+  /** Returns the state of the first event, as a kiosk shows it. */
+  async event(kiosk: number) {
+    return (await this.show(kiosk)).state.events[0]!;
+  }
+
+  /** Returns all applied entries of a kiosk, from slot 1 on, without their ballots, which may differ between kiosks. */
+  async log(kiosk: number): Promise<readonly Omit<LogEntryView, 'ballot'>[]> {
+    const entries: LogEntryView[] = [];
+    for (let from: number | undefined = 1; from !== undefined; ) {
+      const page: ShowResponse = await this.show(kiosk, { from });
+      entries.push(...page.log);
+      from = page.nextSlot;
+    }
+    return entries.map(({ ballot: _, ...entry }) => entry);
+  }
+
+  /**
+   * Repeats the requests with an unknown outcome. Then checks that the kiosks reach the same state and log, that no acknowledged sale is
+   * missing, and that no ticket was sold twice. Returns the log.
+   */
+  async checkBooks(kiosks: readonly number[] = THREE): ReturnType<LiveSite['log']> {
+    for (const id of this.unknown) await this.sellsAt(kiosks[0]!, id);
+    const showAll = () => Promise.all(kiosks.map((kiosk) => this.show(kiosk)));
+    await expect
+      .poll(async () => (await showAll()).every(({ confirmed, state }, _, [first]) => confirmed && state.applied === first!.state.applied))
+      .toBe(true);
+    const shows = await showAll();
+    expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
+    const [log = [], ...others] = await Promise.all(kiosks.map((kiosk) => this.log(kiosk)));
+    for (const other of others) expect(other).toEqual(log);
+    const sales = log
+      .flatMap(({ commands }) => commands)
+      .flatMap(({ op, requestId, result }) => (op === 'buy' && result.ok && !result.duplicate ? [{ requestId, result }] : []));
+    const kept = new Map(sales.map(({ requestId, result }) => [requestId, result.tickets]));
+    const lost = [...this.sold].filter(([id, tickets]) => String(kept.get(id)) !== String(tickets));
+    expect(lost, 'lost sales').toEqual([]);
+    const numbers = sales.flatMap(({ result }) => result.tickets);
+    expect(new Set(numbers).size).toBe(numbers.length);
+    for (const { state } of shows) expect(state.events[0]!.sold).toBe(numbers.length);
+    return log;
+  }
+
+  override async remove(): Promise<void> {
+    this.connections.close();
+    await super.remove();
+  }
+}
