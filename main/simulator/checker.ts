@@ -31,13 +31,13 @@ interface Durable {
 export class Checker {
   private readonly chosen: Chosen[] = [];
   private configurations: { readonly from: number; readonly members: readonly Member[]; readonly isChange: boolean }[] = [];
-  /** The kiosk that is being recovered. It decides alone. */
-  private recoverer: SimulatedKiosk | null = null;
+  /** The kiosk that is being recovered, and therefore decides without a majority. */
+  private recoveringKiosk: SimulatedKiosk | null = null;
   /** Durable accepted entries: slot -> ballot and value -> voters. */
   private readonly accepted = new Map<number, Map<string, Set<string>>>();
   private readonly durable = new Map<string, Durable>();
   private readonly signed = new Set<string>();
-  private readonly promisedAloud = new Map<string, Ballot>();
+  private readonly sentPromises = new Map<string, Ballot>();
   /** The engine that campaigned in each ballot. */
   private readonly ownBallots = new Map<string, object>();
   /** For each request id, the number of attempts whose clients have not been told that nothing was done. */
@@ -47,10 +47,11 @@ export class Checker {
   private version = 1;
   private readonly model = new Model();
   readonly reserves = new ReserveChecker(this.model);
-  /** For each ballot, the slots in which its leader proposed a membership change; and every such proposal by anyone. */
+  /** For each ballot, the slots in which its leader proposed a membership change. */
   private readonly changes = new Map<string, Set<number>>();
+  /** Every membership change that any leader has proposed, with its slot. */
   private readonly proposedBefore = new Set<string>();
-  private readonly forgetful = new Set<string>();
+  private readonly lostData = new Set<string>();
   /** The requests whose command is in the log, or whose offline sale is. */
   private readonly executed = new Set<string>();
   private highestAcknowledged = 0;
@@ -64,7 +65,7 @@ export class Checker {
     return this.configurations.at(-1)?.members ?? [];
   }
 
-  /** True if the newest members decide alone. */
+  /** Whether the newest configuration is in force. */
   get inForce(): boolean {
     return this.length >= (this.configurations.at(-1)?.from ?? 1);
   }
@@ -90,7 +91,7 @@ export class Checker {
       if (record.t === 'promise' || record.t === 'accept') durable.promised = higher(durable.promised, record.ballot);
       if (record.t === 'chosen') {
         durable.chosenHeld = Math.max(durable.chosenHeld, record.slot);
-        this.holds(voter, record.slot);
+        this.noteHeld(voter, record.slot);
       }
       if (record.t === 'accept' || record.t === 'learn') durable.held.set(record.slot, record.ballot);
       if (record.t !== 'accept') continue;
@@ -163,7 +164,7 @@ export class Checker {
         for (const { slot, value } of message.entries) {
           demand(slot <= kiosk.applied + ALPHA, 'window', `kiosk ${kiosk.id} proposes slot ${slot} with ${kiosk.applied} applied`);
           this.checkHeldFirst(kiosk, slot);
-          if (value.kind === 'configuration') this.checkOffline(kiosk, message.ballot, slot, canonicalJson(value));
+          if (value.kind === 'configuration') this.checkSingleChange(kiosk, message.ballot, slot, canonicalJson(value));
         }
         return;
       default:
@@ -172,7 +173,7 @@ export class Checker {
 
   /** A snapshot must have the same state as the log at its slot. */
   onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void {
-    this.holds(voterKey(kiosk), snapshot.slot);
+    this.noteHeld(voterKey(kiosk), snapshot.slot);
     demand(
       this.chosen[snapshot.slot - 1]?.hash === snapshot.hash,
       'equal state',
@@ -183,21 +184,21 @@ export class Checker {
   /** @param recover begins the new generation */
   recovering(kiosk: SimulatedKiosk, recover: () => void): void {
     demand(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
-    this.recoverer = kiosk;
+    this.recoveringKiosk = kiosk;
     recover();
-    this.recoverer = null;
+    this.recoveringKiosk = null;
   }
 
   /** The kiosk's disk lost synced data: this incarnation must not vote again. */
   onLoss(kiosk: SimulatedKiosk): void {
-    this.forgetful.add(voterKey(kiosk));
+    this.lostData.add(voterKey(kiosk));
   }
 
   /** A kiosk may stop by itself only if its disk lost data or its program is too old. */
   onStopped(kiosk: SimulatedKiosk): void {
     const old = kiosk.supports < this.version;
     demand(
-      old || this.forgetful.has(voterKey(kiosk)),
+      old || this.lostData.has(voterKey(kiosk)),
       'amnesia',
       `kiosk ${kiosk.id} stopped, but its disk has lost nothing: ${kiosk.stopped}`,
     );
@@ -205,13 +206,13 @@ export class Checker {
 
   /** A restarted kiosk must remember every promise that it sent. */
   onRestart(kiosk: SimulatedKiosk): void {
-    if (this.forgetful.has(voterKey(kiosk))) return;
-    const aloud = this.promisedAloud.get(voterKey(kiosk)) ?? ZERO_BALLOT;
+    if (this.lostData.has(voterKey(kiosk))) return;
+    const sent = this.sentPromises.get(voterKey(kiosk)) ?? ZERO_BALLOT;
     const now = kiosk.engine!.view(0).ballot;
     demand(
-      compareBallots(now, aloud) >= 0,
+      compareBallots(now, sent) >= 0,
       'promise never falls',
-      `kiosk ${kiosk.id} promised ${formatBallot(aloud)}, but after a restart ${formatBallot(now)}`,
+      `kiosk ${kiosk.id} promised ${formatBallot(sent)}, but after a restart ${formatBallot(now)}`,
     );
   }
 
@@ -281,7 +282,7 @@ export class Checker {
    * A leader must not propose a change of its own while another is pending: proposed by it, or chosen and not yet in force. It must still
    * propose those that it takes over.
    */
-  private checkOffline(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
+  private checkSingleChange(kiosk: SimulatedKiosk, ballot: Ballot, slot: number, value: string): void {
     const mine = this.changes.get(ballotKey(ballot)) ?? new Set();
     this.changes.set(ballotKey(ballot), mine);
     if (mine.has(slot)) return;
@@ -308,14 +309,14 @@ export class Checker {
   }
 
   private checkVote(kiosk: SimulatedKiosk, what: string, ballot: Ballot): void {
-    demand(!this.forgetful.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${what} after its disk lost data`);
+    demand(!this.lostData.has(voterKey(kiosk)), 'amnesia', `kiosk ${kiosk.id} sends ${what} after its disk lost data`);
     demand(
       compareBallots(this.durableState(kiosk).promised, ballot) >= 0,
       'durable first',
       `kiosk ${kiosk.id} sends ${what} ${formatBallot(ballot)} before it is on its disk`,
     );
     const voter = voterKey(kiosk);
-    const before = this.promisedAloud.get(voter) ?? ZERO_BALLOT;
+    const before = this.sentPromises.get(voter) ?? ZERO_BALLOT;
     if (what === 'prepare') {
       const owner = this.ownBallots.get(`${voter} ${ballotKey(ballot)}`);
       demand(
@@ -325,7 +326,7 @@ export class Checker {
       );
       this.ownBallots.set(`${voter} ${ballotKey(ballot)}`, kiosk.engine!);
     }
-    if (compareBallots(ballot, before) > 0) this.promisedAloud.set(voter, ballot);
+    if (compareBallots(ballot, before) > 0) this.sentPromises.set(voter, ballot);
   }
 
   /** Every slot needs a durable majority of its own configuration in one ballot. Slot 1 needs the signatures of all initial members. */
@@ -338,7 +339,7 @@ export class Checker {
       }
       return;
     }
-    if (kiosk === this.recoverer) return;
+    if (kiosk === this.recoveringKiosk) return;
     const members = [...this.configurations].reverse().find(({ from }) => from <= slot)?.members ?? [];
     for (const [key, voters] of this.accepted.get(slot) ?? []) {
       if (!key.endsWith(` ${value}`)) continue;
@@ -352,10 +353,10 @@ export class Checker {
 
   /** The kiosk saved a snapshot of its own. */
   onSnapshot(kiosk: SimulatedKiosk, slot: number): void {
-    this.holds(voterKey(kiosk), slot);
+    this.noteHeld(voterKey(kiosk), slot);
   }
 
-  private holds(voter: string, slot: number): void {
+  private noteHeld(voter: string, slot: number): void {
     this.heldAsChosen.set(voter, Math.max(slot, this.heldAsChosen.get(voter) ?? 0));
   }
 

@@ -3,7 +3,7 @@ import type { Random } from './random';
 /** The faults of one run. Chances are per message, times in simulated ms. */
 export interface Faults {
   readonly loss: number;
-  readonly doubling: number;
+  readonly duplication: number;
   readonly delayMin: number;
   readonly delayMax: number;
   /** Chance that a message is held back for seconds, across elections and restarts. */
@@ -33,7 +33,7 @@ export interface Faults {
 /** A quiet local network and good disks. */
 export const CALM: Faults = {
   loss: 0,
-  doubling: 0,
+  duplication: 0,
   delayMin: 1,
   delayMax: 3,
   lateChance: 0,
@@ -56,13 +56,13 @@ export const CALM: Faults = {
  * Swarm testing (Groce et al., ISSTA 2012): each seed draws its own faults and their strength. All at once would hide what a few alone
  * can find.
  */
-export function swarm(random: Random): Faults {
+export function drawFaults(random: Random): Faults {
   const some = (most: number) => (random.chance(0.5) ? random.next() * most : 0);
   const delayMin = random.int(0, 5);
   const syncMin = random.int(0, 5);
   return {
     loss: some(0.3),
-    doubling: some(0.2),
+    duplication: some(0.2),
     delayMin,
     delayMax: delayMin + random.int(1, random.chance(0.3) ? 200 : 15),
     lateChance: some(0.02),

@@ -2,7 +2,7 @@ import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } fro
 import type { FencesByKind } from '../../shared/domain/fences';
 import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { toEnglish } from '../../shared/i18n/messages';
-import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Stop } from '../engine';
+import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type Stop } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -11,6 +11,8 @@ import type { Member } from '../log/values';
 import type { Identity } from '../paxos';
 import { Tickets } from '../tickets';
 import type { Random } from './random';
+import type { Schedule } from './schedule';
+import { formatForTrace } from './trace';
 
 /** When a simulation begins, in ms since 1970. */
 export const EPOCH_MS = Date.UTC(2026, 10, 28, 18);
@@ -26,41 +28,43 @@ export interface Variant {
   readonly dropsTooMuch?: boolean;
   /** Continues from a disk that is older than what was written to it. */
   readonly trustsCopies?: boolean;
-  /** Breaks each new application. */
-  readonly spoil?: (tickets: Tickets) => void;
+  /** Corrupts each new instance of the state machine. */
+  readonly corrupt?: (tickets: Tickets) => void;
   /** Reports failed writes as durable. */
   readonly ignoresDiskErrors?: boolean;
   /** Changes what a restart reads from the ledger. @param before the application when the last run ended */
   readonly restoredLedger?: (records: readonly LedgerRecord[], before: Tickets) => readonly LedgerRecord[];
-  /** Trusts such a ledger, whatever is wrong with it. */
+  /** Returns true for a ledger that the kiosk should trust, whatever is wrong with it. */
   readonly trustsLedger?: (found: FoundLedger) => boolean;
 }
 
-export interface KioskPorts {
-  readonly now: () => number;
-  readonly after: (delayMs: number, run: () => void) => void;
-  readonly syncMs: (kiosk: SimulatedKiosk) => number;
-  readonly send: (from: SimulatedKiosk, to: KioskId, message: Message) => void;
-  readonly onApplied: (kiosk: SimulatedKiosk, entry: AppliedEntry) => void;
-  readonly onDurable: (kiosk: SimulatedKiosk, records: readonly JournalRecord[]) => void;
-  readonly onResponse: (kiosk: SimulatedKiosk, response: Extract<Effect, { type: 'response' | 'read-response' }>) => void;
-  readonly log: (kiosk: SimulatedKiosk, line: string) => void;
-  readonly onStopped: (kiosk: SimulatedKiosk) => void;
-  /** Its disk failed, and it ended. */
-  readonly onFault: (kiosk: SimulatedKiosk) => void;
-  readonly onRestart: (kiosk: SimulatedKiosk) => void;
-  /** It saved a snapshot of this slot. */
-  readonly onSnapshot: (kiosk: SimulatedKiosk, slot: number) => void;
-  readonly onInstalled: (kiosk: SimulatedKiosk, snapshot: Snapshot) => void;
-  /** Whether this kiosk reaches another one with the whole history. */
-  readonly historyAt: (kiosk: SimulatedKiosk) => boolean;
-  /** A moment at which the kiosk may crash. @returns whether it did */
-  readonly crashPoint: (kiosk: SimulatedKiosk, name: CrashPoint) => boolean;
+/** What a kiosk needs from the simulated site around it. `Site` and `Checker` describe the methods. */
+export interface World {
+  readonly now: number;
+  readonly random: Random;
+  readonly schedule: Schedule;
+  readonly checker: {
+    onRestart(kiosk: SimulatedKiosk): void;
+    onDurable(kiosk: SimulatedKiosk, records: readonly JournalRecord[]): void;
+    onApplied(kiosk: SimulatedKiosk, entry: AppliedEntry): void;
+    onSnapshot(kiosk: SimulatedKiosk, slot: Slot): void;
+    onInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void;
+    onStopped(kiosk: SimulatedKiosk): void;
+  };
+  syncMs(kiosk: SimulatedKiosk): number;
+  canFetchHistory(kiosk: SimulatedKiosk): boolean;
+  send(from: SimulatedKiosk, to: KioskId, message: Message): void;
+  onApplied(id: KioskId, entry: AppliedEntry): void;
+  onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void;
+  onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void;
+  crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean;
+  crash(id: KioskId, why: string): void;
+  log(id: KioskId, text: string | (() => string)): void;
 }
 
 /** A crash can come before each effect, and after each step of the disk before the engine hears of it. */
 export const CRASH_POINTS = ['append', 'save', 'send', 'applied', 'installed', 'response', 'on disk', 'saved', 'dropped'] as const;
-/** The same for the ledger. Only runs with reserves reach these. */
+/** The crash points of the ledger. Only runs with reserves reach them. */
 export const LEDGER_CRASH_POINTS = ['record', 'in ledger', 'counted', 'ledger response'] as const;
 export type CrashPoint = (typeof CRASH_POINTS | typeof LEDGER_CRASH_POINTS)[number];
 
@@ -99,9 +103,9 @@ export class SimulatedKiosk {
   /** Null while the kiosk is not running. */
   engine: Engine | null = null;
   disk: Disk = { ...EMPTY, records: [] };
-  /** Number of journal records as noted outside the data folder (`witness.ts`). */
-  private marked = 0;
-  /** The same for the ledger, but durable; null without a counter. */
+  /** The high-water mark: the number of journal records, as stored outside the data folder. */
+  private highWaterMark = 0;
+  /** The number of ledger records, as stored durably outside the data folder, or null if that counter is missing. */
   private counted: number | null = null;
   /** The last ledger of each of its incarnations, as an operator may find it. */
   readonly ledgers = new Map<string, readonly LedgerRecord[]>();
@@ -113,16 +117,18 @@ export class SimulatedKiosk {
   /** When it last began to write to its disk, in simulated ms. */
   wroteAt = 0;
   private application = new Tickets();
-  /** False after its folder was lost: such a kiosk must not found a site. */
+  /** False after its folder was lost: such a kiosk must not bootstrap a site. */
   private mayBootstrap = true;
   /** The records being appended. */
   private appending: readonly JournalRecord[] = [];
   private recording: readonly LedgerRecord[] = [];
-  /** The next write will fail. */
+  /** Whether the next write will fail. */
   private failing = false;
-  private life = 0;
+  /** Counts starts and crashes, so that a task that was scheduled before a crash can be dropped. */
+  private epoch = 0;
   private pausedUntil = 0;
   private waiting: Event[] = [];
+  private readonly random: Random;
   private readonly drift: number;
   private readonly offset: number;
   private jumped = 0;
@@ -136,9 +142,10 @@ export class SimulatedKiosk {
     private readonly config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'>,
     private readonly rules: EngineRules,
     private readonly variant: Variant,
-    private readonly random: Random,
-    private readonly ports: KioskPorts,
+    private readonly site: World,
   ) {
+    const { random } = site;
+    this.random = random;
     this.member = member;
     this.drift = 1 + (random.next() - 0.5) * 0.02;
     this.offset = random.int(0, 1_000_000);
@@ -159,7 +166,7 @@ export class SimulatedKiosk {
   }
 
   get paused(): boolean {
-    return this.ports.now() < this.pausedUntil;
+    return this.site.now < this.pausedUntil;
   }
 
   get supports(): number {
@@ -168,33 +175,33 @@ export class SimulatedKiosk {
 
   /** This kiosk's own clock. It never goes back. */
   clock(): number {
-    this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumped + this.ports.now() * this.drift));
+    this.lastNow = Math.max(this.lastNow, Math.floor(this.offset + this.jumped + this.site.now * this.drift));
     return this.lastNow;
   }
 
   /** The clock of its machine, in ms since 1970. */
   private wallClock(): number {
-    return Math.floor(EPOCH_MS + this.clockOff + this.jumped + this.ports.now() * this.drift);
+    return Math.floor(EPOCH_MS + this.clockOff + this.jumped + this.site.now * this.drift);
   }
 
-  /** Its clock jumps ahead, as after sleep. */
+  /** Moves its clock ahead, as after sleep. */
   jump(ms: number): void {
     this.jumped += ms;
     // Somebody sets the clock of the machine, often wrongly.
     this.clockOff = [0, WRONG_MS, -WRONG_MS][ms % 3]!;
   }
 
-  /** The next write of any kind fails. */
+  /** Makes the next write of any kind fail. */
   failDisk(): void {
     this.failing = true;
   }
 
-  mendDisk(): void {
+  repairDisk(): void {
     this.failing = false;
   }
 
   start(): void {
-    this.life += 1;
+    this.epoch += 1;
     const { disk, variant } = this;
     if (this.ledgerFault !== null) this.storeInLedger([{ t: 'lost' }]);
     this.counted = disk.ledger.length;
@@ -204,12 +211,12 @@ export class SimulatedKiosk {
         ...this.config,
         self: this.member,
         mayBootstrap: this.mayBootstrap,
-        firstRound: this.life * 1_000_000,
+        firstRound: this.epoch * 1_000_000,
         random: () => this.random.next(),
         clock: () => this.wallClock(),
         application: (snapshot) => {
           const tickets = new Tickets(snapshot);
-          variant.spoil?.(tickets);
+          variant.corrupt?.(tickets);
           return tickets;
         },
       },
@@ -223,40 +230,40 @@ export class SimulatedKiosk {
       this.rules,
     );
     this.applied = disk.snapshot?.slot ?? 0;
-    this.ports.onRestart(this);
+    this.site.checker.onRestart(this);
     this.input({ type: 'history', firstSlot: disk.firstSlot });
     if (disk.firstSlot > 1) this.seekHistory();
   }
 
-  /** Power cut: any part of the current write may have reached the disk, and nothing that waited. */
+  /** Simulates a power cut. Any prefix of the current write may have reached the disk. */
   crash(): void {
     this.store(this.appending.slice(0, this.random.int(0, this.appending.length)));
     if (this.recording.length > 0) this.storeInLedger(this.recording.slice(0, this.random.int(0, this.recording.length)));
     this.application = this.tickets;
     this.engine = null;
-    this.life += 1;
+    this.epoch += 1;
     this.appending = [];
     this.waiting = [];
     this.pausedUntil = 0;
   }
 
-  /** An empty folder and a new incarnation. @param known whether it is known that there was a folder before */
+  /** Gives it an empty folder and a new incarnation. @param known whether the kiosk can tell that it had a folder before */
   wipe(incarnation: string, known: boolean): void {
     this.disk = { ...EMPTY, records: [] };
-    this.marked = 0;
+    this.highWaterMark = 0;
     this.counted = null;
     this.member = { ...this.member, incarnation };
     this.mayBootstrap = !known;
     this.stopped = null;
   }
 
-  /** The disk loses synced records, and so does the note outside the folder. */
+  /** Drops the newest journal records although they were synced, and resets the high-water mark. */
   lose(records: number): void {
     this.disk.records.splice(Math.max(0, this.disk.records.length - records));
-    this.marked = 0;
+    this.highWaterMark = 0;
   }
 
-  /** Copies the disk. The result puts the copy back. */
+  /** Copies the disk, and returns a function that restores the copy. */
   copy(): () => void {
     const copy = { ...this.disk, records: [...this.disk.records] };
     const { incarnation } = this.member;
@@ -265,7 +272,7 @@ export class SimulatedKiosk {
     };
   }
 
-  /** Its folder is on another machine now, which has no counter. */
+  /** Moves its folder to another machine, which lacks the ledger's counter. */
   moveFolder(): void {
     this.disk.original = false;
     this.counted = null;
@@ -279,7 +286,7 @@ export class SimulatedKiosk {
 
   private get ledgerFault(): LedgerFault | null {
     const { ledger: records, original } = this.disk;
-    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.marked > 0 };
+    const found = { records, counted: this.counted, original, journalIsCurrent: original && this.highWaterMark > 0 };
     return this.variant.trustsLedger?.(found) === true ? null : ledgerFault(found);
   }
 
@@ -288,18 +295,18 @@ export class SimulatedKiosk {
     return this.disk.ledger.slice(0, this.counted ?? 0);
   }
 
-  /** The disk is older than what was written to it. Its data are set aside, and the kiosk joins as a new one. */
+  /** Whether the disk is older than what was written to it. The real kiosk then quarantines its data and joins as a new incarnation. */
   get isBehind(): boolean {
     if (this.ledgerFault?.loses === 'folder') return true;
-    return this.disk.written < this.marked && this.variant.trustsCopies !== true;
+    return this.disk.written < this.highWaterMark && this.variant.trustsCopies !== true;
   }
 
   /** Pauses the process, like SIGSTOP or sleep. Messages wait. */
   pause(ms: number): void {
-    this.pausedUntil = this.ports.now() + ms;
-    const { life } = this;
-    this.ports.after(ms, () => {
-      if (life !== this.life || this.paused) return;
+    this.pausedUntil = this.site.now + ms;
+    const { epoch } = this;
+    this.site.schedule.after(ms, () => {
+      if (epoch !== this.epoch || this.paused) return;
       const events = this.waiting;
       this.waiting = [];
       for (const event of events) this.input(event);
@@ -314,13 +321,13 @@ export class SimulatedKiosk {
     }
     for (const effect of this.engine.step(this.clock(), event)) {
       const point = crashPointBefore(effect);
-      if (point !== null && this.ports.crashPoint(this, point)) return;
+      if (point !== null && this.site.crashPoint(this, point)) return;
       this.execute(effect);
     }
   }
 
   private execute(effect: Effect): void {
-    if (effect.type === 'append' || effect.type === 'record' || effect.type === 'save') this.wroteAt = this.ports.now();
+    if (effect.type === 'append' || effect.type === 'record' || effect.type === 'save') this.wroteAt = this.site.now;
     switch (effect.type) {
       case 'append':
         this.append(effect);
@@ -335,23 +342,28 @@ export class SimulatedKiosk {
         this.save(effect.snapshot);
         return;
       case 'send':
-        this.ports.send(this, effect.to, effect.message);
+        this.site.send(this, effect.to, effect.message);
         return;
       case 'applied':
         this.applied = effect.entry.slot;
-        this.ports.onApplied(this, effect.entry);
+        this.site.checker.onApplied(this, effect.entry);
+        this.site.onApplied(this.id, effect.entry);
+        this.site.log(this.id, () => `applies ${formatForTrace(effect.entry)}`);
         return;
       case 'installed':
         this.applied = effect.snapshot.slot;
-        this.ports.onInstalled(this, effect.snapshot);
+        this.site.log(this.id, `continues from the snapshot of slot ${effect.snapshot.slot}`);
+        this.site.checker.onInstalled(this, effect.snapshot);
         this.later(0, () => this.seekHistory());
         return;
       case 'response':
+        this.site.onResponse(this, effect.handle, effect.outcome);
+        return;
       case 'read-response':
-        this.ports.onResponse(this, effect);
+        this.site.onRead(this, effect.id, effect.confirmed);
         return;
       case 'log':
-        this.ports.log(this, effect.line);
+        this.site.log(this.id, effect.line);
         return;
       case 'stop':
         this.stop(effect.why);
@@ -359,26 +371,25 @@ export class SimulatedKiosk {
     }
   }
 
-  /** It stops by itself. */
   private stop(why: Stop): void {
     if (why.kind === 'contradicted') throw new Error(why.why);
     this.stopped = why.kind === 'forgot' ? toEnglish(why.why) : 'update this kiosk';
-    this.crash();
-    this.ports.onStopped(this);
+    this.site.crash(this.id, `stops: ${this.stopped}`);
+    this.site.checker.onStopped(this);
   }
 
   private append({ records, checkpoint }: Extract<Effect, { type: 'append' }>): void {
     this.appending = records;
-    this.later(this.ports.syncMs(this), () => {
+    this.later(this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.appending = [];
       const before = this.disk.records.length;
       if (!this.failing) this.store(records);
-      this.marked = this.disk.written;
-      if (this.ports.crashPoint(this, 'on disk')) return;
+      this.highWaterMark = this.disk.written;
+      if (this.site.crashPoint(this, 'on disk')) return;
       if (checkpoint) {
         this.drop(before);
-        if (this.ports.crashPoint(this, 'dropped')) return;
+        if (this.site.crashPoint(this, 'dropped')) return;
       }
       this.input({ type: 'appended' });
     });
@@ -386,14 +397,14 @@ export class SimulatedKiosk {
 
   private record(records: readonly LedgerRecord[]): void {
     this.recording = records;
-    this.later(this.ports.syncMs(this), () => {
+    this.later(this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.storeInLedger(records);
-      if (this.ports.crashPoint(this, 'in ledger')) return;
-      this.later(this.ports.syncMs(this), () => {
+      if (this.site.crashPoint(this, 'in ledger')) return;
+      this.later(this.site.syncMs(this), () => {
         if (this.writeFails()) return;
         this.counted = this.disk.ledger.length;
-        if (!this.ports.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
+        if (!this.site.crashPoint(this, 'counted')) this.input({ type: 'recorded' });
       });
     });
   }
@@ -414,13 +425,13 @@ export class SimulatedKiosk {
   }
 
   private save(snapshot: Snapshot): void {
-    this.later(2 * this.ports.syncMs(this), () => {
+    this.later(2 * this.site.syncMs(this), () => {
       if (this.writeFails()) return;
       this.disk.snapshot = snapshot;
       // The history does not have the entries behind another kiosk's snapshot.
       if (snapshot.slot > this.applied) this.disk.firstSlot = snapshot.slot + 1;
-      this.ports.onSnapshot(this, snapshot.slot);
-      if (!this.ports.crashPoint(this, 'saved')) this.input({ type: 'saved' });
+      this.site.checker.onSnapshot(this, snapshot.slot);
+      if (!this.site.crashPoint(this, 'saved')) this.input({ type: 'saved' });
     });
   }
 
@@ -442,8 +453,7 @@ export class SimulatedKiosk {
   /** Fails the write if the disk is failing. @returns whether the kiosk ended. Any part of the write may be on the disk. */
   private writeFails(): boolean {
     if (!this.failing || this.variant.ignoresDiskErrors) return false;
-    this.crash();
-    this.ports.onFault(this);
+    this.site.crash(this.id, 'exits because its disk failed');
     return true;
   }
 
@@ -452,7 +462,7 @@ export class SimulatedKiosk {
     this.input({ type: 'history', firstSlot: this.disk.firstSlot });
     this.later(this.random.int(HISTORY_MS.min, HISTORY_MS.max), () => {
       if (this.disk.firstSlot === 1) return;
-      if (this.ports.historyAt(this)) {
+      if (this.site.canFetchHistory(this)) {
         this.disk.firstSlot = 1;
         this.input({ type: 'history', firstSlot: 1 });
       } else this.seekHistory();
@@ -461,10 +471,10 @@ export class SimulatedKiosk {
 
   /** Runs later unless the kiosk crashed; waits while it is paused. */
   private later(ms: number, run: () => void): void {
-    const { life } = this;
-    this.ports.after(ms, () => {
-      if (life !== this.life) return;
-      if (this.paused) this.later(Math.max(1, this.pausedUntil - this.ports.now()), run);
+    const { epoch } = this;
+    this.site.schedule.after(ms, () => {
+      if (epoch !== this.epoch) return;
+      if (this.paused) this.later(Math.max(1, this.pausedUntil - this.site.now), run);
       else run();
     });
   }
@@ -475,7 +485,7 @@ export class SimulatedKiosk {
     const read = records.map((record) => journalRecordSchema.parse(JSON.parse(JSON.stringify(record))));
     this.disk.records.push(...read);
     this.disk.written += read.length;
-    this.ports.onDurable(this, read);
+    this.site.checker.onDurable(this, read);
   }
 }
 

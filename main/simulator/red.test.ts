@@ -2,9 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
 import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
+import { BOOTSTRAPPED, FIRST_LOG, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
+import { ballot, batch } from '../paxos/fixtures';
 import { numbersIn, type Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
-import { Bench, BOOTSTRAPPED, ballot, countsStrangers, FIRST_LOG, sale, snapshotPage } from './scenarios/bench';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
 
@@ -161,12 +162,12 @@ const REDS: readonly Red[] = [
   {
     name: 'forgets a cancel that came before its buy (S22)',
     firstSeed: 19,
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { addCancelled: () => {} }) },
+    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { addCancelled: () => {} }) },
     caughtBy: /should be a duplicate.*expected \{"ok":false,"reason":"cancelled"/,
   },
   {
     name: 'does not count print claims (S23)',
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { claim: () => 0 }) },
+    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { claim: () => 0 }) },
     faults: { otherRequestChance: 1 },
     caughtBy: /print should succeed.*got .*"copies":\[0|cancel should be refused as printed|confirm should succeed/,
   },
@@ -174,7 +175,7 @@ const REDS: readonly Red[] = [
     name: 'cancels a sale after a print claim',
     firstSeed: 15,
     variant: {
-      spoil: (tickets) => {
+      corrupt: (tickets) => {
         const { sales } = tablesOf(tickets);
         const { findByRequest } = sales;
         Object.assign(sales, {
@@ -190,26 +191,25 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'admits two people with one ticket',
-    firstSeed: 48,
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).admissions, { find: () => null }) },
+    firstSeed: 29,
+    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).admissions, { find: () => null }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
   {
     name: 'sells in a closed shift',
-    variant: { spoil: (tickets) => Object.assign(tickets.shifts, { isOpen: () => true }) },
+    variant: { corrupt: (tickets) => Object.assign(tickets.shifts, { isOpen: () => true }) },
     caughtBy: /should be refused as no_shift/,
   },
   {
     name: 'sells held tickets to others',
-    firstSeed: 23,
     variant: {
-      spoil: ({ inventory }) => {
+      corrupt: ({ inventory }) => {
         const { add, pools } = inventory;
-        const spoil = ({ holds }: (typeof pools)[number]) => Object.assign(holds, { add: () => {} });
-        pools.forEach(spoil);
+        const corrupt = ({ holds }: (typeof pools)[number]) => Object.assign(holds, { add: () => {} });
+        pools.forEach(corrupt);
         inventory.add = (pool) => {
-          spoil(pool);
+          corrupt(pool);
           add.call(inventory, pool);
         };
       },
@@ -219,14 +219,14 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'sells after the end, and never ends a hold',
-    variant: { spoil: ({ inventory }) => Object.assign(inventory, { advance: () => {} }) },
+    variant: { corrupt: ({ inventory }) => Object.assign(inventory, { advance: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: new RegExp(`should be refused as closed|${HOLD_IGNORED.source}`),
   },
   {
     name: 'lets a request that cancels itself take effect twice',
     variant: {
-      spoil: (tickets) => {
+      corrupt: (tickets) => {
         const inner = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
         const { applyCommand } = inner;
         // Under another name the command is not itself.
@@ -238,12 +238,12 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'forgets refusals',
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).requests.recent, { find: () => null }) },
+    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).requests.recent, { find: () => null }) },
     caughtBy: /should be a duplicate|one answer/,
   },
   {
     name: 'returns tickets twice',
-    variant: { spoil: (tickets) => Object.assign(tablesOf(tickets).sales, { giveBack: () => {} }) },
+    variant: { corrupt: (tickets) => Object.assign(tablesOf(tickets).sales, { giveBack: () => {} }) },
     caughtBy:
       /refused as (already_void|cancelled)|expected [^:]*:true,"target":"\w+","sale":null|is returned but|more tickets .* came back|one answer|but it is not a live sale/,
   },
@@ -279,14 +279,14 @@ const RESERVE_REDS: readonly Red[] = [
   {
     name: 'takes a reported sale for a repeated request',
     variant: {
-      spoil: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
+      corrupt: ({ sales }) => Object.assign(sales, { reported: ({ requestId = '' }) => sales.findByRequest(requestId) }),
     },
     caughtBy: /no ticket twice/,
   },
   {
     name: 'loses the numbers that come back',
     variant: {
-      spoil: ({ reserves, inventory }) => {
+      corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
         reserves.end = (...given) => {
           for (const pool of inventory.pools) pool.release = () => {};
@@ -298,18 +298,18 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'enters a reported sale again',
-    variant: { spoil: ({ sales }) => Object.assign(sales, { reported: () => null }) },
+    variant: { corrupt: ({ sales }) => Object.assign(sales, { reported: () => null }) },
     caughtBy: /reported once/,
   },
   {
     name: 'accepts a late lend',
-    variant: { spoil: ({ reserves }) => Object.assign(reserves, { isNext: () => true }) },
+    variant: { corrupt: ({ reserves }) => Object.assign(reserves, { isNext: () => true }) },
     caughtBy: /late lend/,
   },
   {
     name: 'lends recalled numbers again at once',
     variant: {
-      spoil: ({ reserves, inventory }) => {
+      corrupt: ({ reserves, inventory }) => {
         const { end } = reserves;
         reserves.end = (...given) => {
           for (const pool of inventory.pools) Object.assign(pool, { recalled: null });
@@ -322,7 +322,7 @@ const RESERVE_REDS: readonly Red[] = [
   {
     name: 'renews its reserve whenever another kiosk has changed its shares',
     variant: {
-      spoil: ({ reserves }) => {
+      corrupt: ({ reserves }) => {
         const { mustReturn } = reserves;
         reserves.mustReturn = (held, now) =>
           mustReturn.call(reserves, held, now) ||
@@ -339,7 +339,7 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'forgets who was admitted before the report',
-    variant: { spoil: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
+    variant: { corrupt: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
   },
@@ -383,11 +383,11 @@ describe('red variants', () => {
   );
 
   it('counts accepts across ballots (S7): caught by the scenario', () => {
-    const green = new Bench(1, [BOOTSTRAPPED]);
-    countsStrangers(green);
+    const green = new TestReplica(1);
+    sendInvalidVotes(green);
     expect(green.applied).toHaveLength(1);
-    const red = new Bench(1, [BOOTSTRAPPED], { acceptanceCounts: () => true });
-    countsStrangers(red);
+    const red = new TestReplica(1, [BOOTSTRAPPED], { acceptanceCounts: () => true });
+    sendInvalidVotes(red);
     expect(red.applied.length, 'an accept of another ballot chose slot 2').toBe(2);
   });
 
@@ -407,26 +407,34 @@ describe('red variants', () => {
 
   it('re-proposes the value of the lowest ballot (S2): caught by the scenario', () => {
     const proposedBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: sale('older'), chosen: 1 }], rules);
-      const mine = bench.campaign(ballot(5, 3));
-      bench.from(3, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [{ slot: 2, ballot: ballot(5, 3), value: sale('newer') }] });
-      return bench.of('accept')[0]?.entries[0]?.value;
+      const node = new TestReplica(
+        1,
+        [BOOTSTRAPPED, { t: 'accept', slot: 2, ballot: ballot(1, 2), value: batch('older'), chosen: 1 }],
+        rules,
+      );
+      const mine = node.campaign(ballot(5, 3));
+      node.receive(3, {
+        t: 'promise',
+        ballot: mine,
+        from: 2,
+        chosen: 1,
+        entries: [{ slot: 2, ballot: ballot(5, 3), value: batch('newer') }],
+      });
+      return node.sent('accept')[0]?.entries[0]?.value;
     };
-    expect(proposedBy({})).toEqual(sale('newer'));
-    expect(proposedBy({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(sale('older'));
+    expect(proposedBy({})).toEqual(batch('newer'));
+    expect(proposedBy({ replaces: (a, b) => a.ballot.round > b.ballot.round }), 'the old value is proposed again').toEqual(batch('older'));
   });
 
   it('confirms a read by old answers (S29): caught by the scenario', () => {
     const confirmedBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [BOOTSTRAPPED], rules);
-      const mine = bench.campaign();
-      bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
-      bench.now += 100;
-      bench.step({ type: 'tick' });
-      bench.answerRounds(mine);
+      const node = new TestReplica(1, [BOOTSTRAPPED], rules);
+      const mine = node.lead();
+      node.tick(100);
+      node.answerPings(mine);
       // From here on nobody answers: the others may already have another leader.
-      bench.step({ type: 'read', id: 'stale' });
-      return bench.reads;
+      node.step({ type: 'read', id: 'stale' });
+      return node.reads;
     };
     expect(confirmedBy({})).toEqual([]);
     expect(confirmedBy({ confirms: () => true }), 'a read without a fresh round').toEqual(['stale']);
@@ -434,14 +442,20 @@ describe('red variants', () => {
 
   it('chooses slots while a snapshot is being installed (S16): caught by the scenario', () => {
     const chosenBy = (rules: Partial<EngineRules>) => {
-      const bench = new Bench(1, [BOOTSTRAPPED], rules);
-      const mine = bench.campaign();
-      bench.from(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
-      for (const part of [0, 1]) bench.from(3, snapshotPage('one', part));
-      expect(bench.installs).toHaveLength(1);
-      bench.from(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [{ slot: 2, ballot: ballot(0, 2), value: sale('found') }] });
-      bench.from(2, { t: 'accepted', ballot: mine, slots: [2] });
-      return bench.applied.slice(1).map(({ slot }) => slot);
+      const node = new TestReplica(1, [BOOTSTRAPPED], rules);
+      const mine = node.campaign();
+      node.receive(3, { t: 'log-page', ...FIRST_LOG, chosen: 40, entries: [], base: 30 });
+      for (const part of [0, 1]) node.receive(3, snapshotPage('one', part));
+      expect(node.installs).toHaveLength(1);
+      node.receive(2, {
+        t: 'promise',
+        ballot: mine,
+        from: 2,
+        chosen: 1,
+        entries: [{ slot: 2, ballot: ballot(0, 2), value: batch('found') }],
+      });
+      node.receive(2, { t: 'accepted', ballot: mine, slots: [2] });
+      return node.applied.slice(1).map(({ slot }) => slot);
     };
     expect(chosenBy({})).toEqual([]);
     expect(chosenBy({ mayChoose: () => true }), 'the log has moved past the snapshot').toEqual([2]);

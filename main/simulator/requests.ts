@@ -1,6 +1,6 @@
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
-import type { Asked, CommandContents, Site } from './site';
+import type { ClientRequest, CommandContents, Site } from './site';
 
 /** How many of the last requests are searched for a sale, and for a shift or a hold. */
 const RECENT = 20;
@@ -12,23 +12,24 @@ const CAPACITY = { min: 1, max: 2_000 };
 const SHORT_LIVED = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
 const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 
-/** A sale, sometimes in a shift that was opened earlier and may be closed. */
-export function randomBuy(site: Site, random: Random, ids: readonly number[], asked: readonly Asked[]): Asked {
-  const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), openedShift(random, asked)];
+/** Sends a random buy, sometimes in a shift that was opened earlier and may be closed. */
+export function randomBuy(site: Site, random: Random, ids: readonly number[], asked: readonly ClientRequest[]): ClientRequest {
+  const [kiosk, n, shift] = [random.pick(ids), random.int(1, 4), pickShift(random, asked)];
   if (random.chance(0.1)) return site.submit(kiosk, { op: 'buy', items: [{ event: SHORT_LIVED.id, category: 'adult', n }] });
-  const hold = random.chance(0.2) ? recent(random, asked, heldBy) : undefined;
+  const hold = random.chance(0.2) ? pickRecent(random, asked, findHoldId) : undefined;
   if (hold !== undefined) return site.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }], hold });
   if (shift === undefined || random.chance(0.5)) return site.buy(kiosk, n);
   const payment = random.pick([{ kind: 'cash' }, { kind: 'card' }, { kind: 'split', cash: 500 }] as const);
   return site.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }], payment, shift });
 }
 
-/** Everything except sales: mostly something with an earlier sale, sometimes with a shift, an event or a clerk. */
-export function randomRequest(site: Site, random: Random, ids: readonly number[], asked: readonly Asked[]): Asked {
+/** Sends a random request other than a buy. It usually refers to an earlier sale, and sometimes to a shift, an event or a clerk. */
+export function randomRequest(site: Site, random: Random, ids: readonly number[], asked: readonly ClientRequest[]): ClientRequest {
   const kiosk = random.pick(ids);
-  const shift = openedShift(random, asked);
-  if (random.chance(0.2)) return site.submit(kiosk, random.chance(0.6) ? drawer(random, shift) : management(random, site.now));
-  if (random.chance(0.1)) return site.submit(kiosk, holding(random, site.now, asked));
+  const shift = pickShift(random, asked);
+  if (random.chance(0.2))
+    return site.submit(kiosk, random.chance(0.6) ? randomShiftAction(random, shift) : randomManagerAction(random, site.now));
+  if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, asked));
   const earlier = random.pick(asked.slice(-RECENT));
   const { command, result } = earlier;
   if (result?.ok && result.op === 'buy' && random.chance(0.8)) {
@@ -72,17 +73,17 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   return site.cancel(kiosk, command.requestId);
 }
 
-function holding(random: Random, now: number, asked: readonly Asked[]): CommandContents {
-  const hold = random.chance(0.3) ? recent(random, asked, heldBy) : undefined;
+function randomHoldAction(random: Random, now: number, asked: readonly ClientRequest[]): CommandContents {
+  const hold = random.chance(0.3) ? pickRecent(random, asked, findHoldId) : undefined;
   if (hold !== undefined) return { op: 'hold', action: { kind: 'release', hold } };
-  return { op: 'hold', action: { kind: 'make', event: 'demo', n: random.int(1, 50), for: 'Smith', until: soon(random, now) } };
+  return { op: 'hold', action: { kind: 'make', event: 'demo', n: random.int(1, 50), for: 'Smith', until: randomTimeSoon(random, now) } };
 }
 
-function soon(random: Random, now: number): string {
+function randomTimeSoon(random: Random, now: number): string {
   return new Date(EPOCH_MS + now + random.int(0, SALES_MS)).toISOString();
 }
 
-function drawer(random: Random, shift: number | undefined): CommandContents {
+function randomShiftAction(random: Random, shift: number | undefined): CommandContents {
   if (shift === undefined || random.chance(0.3)) return { op: 'shift', action: { kind: 'open', float: 1_000 } };
   if (random.chance(0.3)) return { op: 'shift', action: { kind: 'close', shift, counted: 0 } };
   const kind = random.pick(['in', 'out'] as const);
@@ -90,7 +91,7 @@ function drawer(random: Random, shift: number | undefined): CommandContents {
 }
 
 /** Opens events more often than it closes them, so that the site can sell. */
-function management(random: Random, now: number): CommandContents {
+function randomManagerAction(random: Random, now: number): CommandContents {
   switch (random.int(0, 10)) {
     case 0:
       return { op: 'event', action: { kind: 'close', event: 'demo' } };
@@ -112,7 +113,7 @@ function management(random: Random, now: number): CommandContents {
     case 3:
       return { op: 'clerk', action: { kind: 'change', target: random.pick(['ann', 'ben', 'eve']), active: random.chance(0.5) } };
     case 4: {
-      const salesEnd = random.chance(0.3) ? null : soon(random, now);
+      const salesEnd = random.chance(0.3) ? null : randomTimeSoon(random, now);
       return { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } };
     }
     case 5:
@@ -122,19 +123,18 @@ function management(random: Random, now: number): CommandContents {
   }
 }
 
-/** One of the recent shifts. It may be closed by now. */
-function openedShift(random: Random, asked: readonly Asked[]): number | undefined {
-  return recent(random, asked, ({ result }) =>
+/** Picks a recent shift, which may have been closed since. */
+function pickShift(random: Random, asked: readonly ClientRequest[]): number | undefined {
+  return pickRecent(random, asked, ({ result }) =>
     result?.ok && result.op === 'shift' && result.closed === undefined ? result.shift : undefined,
   );
 }
 
-/** The id of a hold. It may be over by now. */
-function heldBy({ result }: Asked): string | undefined {
+function findHoldId({ result }: ClientRequest): string | undefined {
   return result?.ok && result.op === 'hold' ? result.hold : undefined;
 }
 
-function recent<T>(random: Random, asked: readonly Asked[], find: (one: Asked) => T | undefined): T | undefined {
+function pickRecent<T>(random: Random, asked: readonly ClientRequest[], find: (one: ClientRequest) => T | undefined): T | undefined {
   const found = asked.slice(-RECENT_OTHERS).flatMap((one) => find(one) ?? []);
   return found.length === 0 ? undefined : random.pick(found as T[]);
 }

@@ -3,7 +3,7 @@ import { commandsIn } from '../log/values';
 import { Ledger, numbersIn } from '../tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
-import type { Asked, Site } from './site';
+import type { ClientRequest, Site } from './site';
 import { demand } from './violation';
 
 // What a random run with reserves does besides all the rest.
@@ -52,7 +52,7 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
 }
 
 /** A kiosk that sells offline gets more customers. Some print at once, and some go straight to a gate. */
-export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], asked: Asked[]): void {
+export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], asked: ClientRequest[]): void {
   const id = random.pick(ids);
   if (site.kiosk(id).engine?.escrow.offline !== true || random.chance(0.5)) return;
   const bought = site.buy(id, 1);
@@ -167,7 +167,7 @@ export function createEvent(site: Site, at: number, id: string, capacity: number
   site.submit(at, { op: 'event', action: { kind: 'create', event } });
 }
 
-function answers(site: Site, asked: readonly Asked[], withinMs: number): void {
+function answers(site: Site, asked: readonly ClientRequest[], withinMs: number): void {
   const isDone = site.until(() => asked.every(({ result }) => result !== null), withinMs);
   demand(isDone, 'recall', `${asked.find(({ result }) => result === null)?.command.requestId} has no answer within ${withinMs} ms`);
   demand(

@@ -1,19 +1,19 @@
 import { PAGE_BYTES } from '../../shared/constants';
 import type { EngineRules } from '../engine';
 import { ALPHA } from '../paxos';
-import { type Faults, swarm } from './faults';
+import { drawFaults, type Faults } from './faults';
 import { checkIdle } from './idle';
 import type { Variant } from './kiosk';
 import { Random } from './random';
 import { randomBuy, randomRequest } from './requests';
 import { checkManyEvents, checkReserves, cutPowerAfterSettles, disturbReserves, KEEPS, queueAtOfflineKiosk } from './reserveRun';
-import { type Asked, Site } from './site';
+import { type ClientRequest, Site } from './site';
 
 /** Simulated time of the phase with faults, and of the one without. */
 const SAFETY_MS = 15_000;
 const LIVENESS_MS = 60_000;
-/** Interval of the run's actions. */
-const BEAT_MS = 50;
+/** The run injects faults and sends requests at this interval. */
+const STEP_MS = 50;
 const DOWN_MS = { min: 50, max: 4_000 };
 const PAUSE_MS = { min: 100, max: 3_000 };
 const JUMP_MS = { min: 100, max: 5_000 };
@@ -56,13 +56,12 @@ export interface RunResult {
  */
 export function randomRun(options: RunOptions): RunResult {
   const random = new Random(options.seed ^ 0x5eed);
-  const faults: Faults = { ...swarm(random), ...options.faults };
+  const faults: Faults = { ...drawFaults(random), ...options.faults };
   const ids = Array.from({ length: options.kiosks }, (_, index) => index + 1);
   const initialMembers = options.kiosks <= 3 ? options.kiosks : random.pick([3, options.kiosks]);
   const site = new Site({
-    seed: options.seed,
+    ...options,
     initialMembers,
-    kiosks: options.kiosks,
     capacity: random.pick([20, 200, 2_000]),
     faults,
     snapshotEvery: random.pick([5, 20, 60, 1_000_000]),
@@ -74,18 +73,15 @@ export function randomRun(options: RunOptions): RunResult {
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, 2]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(KEEPS), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
-    ...(options.rules === undefined ? {} : { rules: options.rules }),
-    ...(options.variant === undefined ? {} : { variant: options.variant }),
-    ...(options.trace === undefined ? {} : { trace: options.trace }),
   });
-  const asked: Asked[] = [];
+  const asked: ClientRequest[] = [];
   const copies = new Map<number, () => void>();
   if (options.reserves) site.until(() => site.checker.reserves.commands.length > 0, SAFETY_MS);
   const end = site.now + SAFETY_MS;
   if (options.reserves) cutPowerAfterSettles(site, random, end);
   site.drawTimeout = () => (site.now < end && random.chance(IMPATIENT_CHANCE) ? random.int(TIMEOUT_MS.min, TIMEOUT_MS.max) : null);
   while (site.now < end) {
-    site.run(BEAT_MS);
+    site.run(STEP_MS);
     disturb(site, random, faults, ids, copies);
     if (options.reserves) disturbReserves(site, random, ids, () => mayLoseData(site, ids));
     if (options.reserves) queueAtOfflineKiosk(site, random, ids, asked);
@@ -115,7 +111,7 @@ export function randomRun(options: RunOptions): RunResult {
 }
 
 function disturb(site: Site, random: Random, faults: Faults, ids: readonly number[], copies: Map<number, () => void>): void {
-  const happens = (rate: number) => random.chance((rate * BEAT_MS) / 1_000);
+  const happens = (rate: number) => random.chance((rate * STEP_MS) / 1_000);
   const kiosk = random.pick(ids);
   if (happens(faults.crashRate)) {
     site.crash(kiosk);
@@ -136,7 +132,7 @@ function disturb(site: Site, random: Random, faults: Faults, ids: readonly numbe
   if (happens(faults.wipeRate)) wipe(site, random, ids, copies);
   if (happens(faults.diskRate)) {
     site.failDisk(kiosk);
-    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.mendDisk(kiosk));
+    site.later(random.int(DOWN_MS.min, DOWN_MS.max), () => site.repairDisk(kiosk));
   }
   if (happens(faults.changeRate)) {
     const members = site.checker.members.map((member) => member.kiosk);
@@ -186,7 +182,7 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
   site.faults = {
     ...site.faults,
     loss: 0,
-    doubling: 0,
+    duplication: 0,
     delayMin: 1,
     delayMax: 10,
     lateChance: 0,
@@ -194,19 +190,19 @@ function converge(site: Site, random: Random, ids: readonly number[]): readonly 
     syncMax: 5,
     crashPointChance: 0,
   };
-  site.quiet();
-  for (const id of ids) site.mendDisk(id);
+  site.cancelLater();
+  for (const id of ids) site.repairDisk(id);
   site.heal();
   // Let pending membership changes end first, so that it is clear which kiosk the others can do without.
   if (site.faults.changeRate + site.faults.wipeRate > 0) site.run(SAFETY_MS / 3);
-  const left = lastingFault(site, random, ids);
+  const left = injectLastingFault(site, random, ids);
   site.run(SAFETY_MS / 3);
-  sellsEverywhere(site, left);
+  checkSellsEverywhere(site, left);
   return left;
 }
 
 /** Kills a kiosk that the others don't need, or cuts its link to one of them. Returns the remaining kiosks. */
-function lastingFault(site: Site, random: Random, ids: readonly number[]): readonly number[] {
+function injectLastingFault(site: Site, random: Random, ids: readonly number[]): readonly number[] {
   const spare = random.pick(ids);
   const left = ids.filter((id) => id !== spare);
   if (random.chance(0.5) || !site.checker.canDecide(left.map((id) => site.kiosk(id)))) return ids;
@@ -214,7 +210,7 @@ function lastingFault(site: Site, random: Random, ids: readonly number[]): reado
     site.crash(spare);
     return left;
   }
-  // Over a third one, a member, they still hear of each other.
+  // The two must still be able to reach each other through a third member.
   const other = random.pick(left);
   if (site.checker.members.some(({ kiosk }) => kiosk !== spare && kiosk !== other)) site.cut(spare, other);
   return ids;
@@ -228,7 +224,7 @@ function recover(site: Site, random: Random, ids: readonly number[], left: reado
   for (const id of ids) if (id !== last) site.crash(id);
   site.run(SAFETY_MS / 3);
   site.recover(last);
-  sellsEverywhere(site, [last]);
+  checkSellsEverywhere(site, [last]);
   for (const id of ids) {
     if (id === last) continue;
     site.wipe(id, true);
@@ -237,10 +233,10 @@ function recover(site: Site, random: Random, ids: readonly number[], left: reado
     if (!site.until(() => added.result?.ok === true && site.view(last).inForce, LIVENESS_MS))
       throw new Error(`liveness: kiosk ${id} was not added to the recovered site`);
   }
-  sellsEverywhere(site, ids);
+  checkSellsEverywhere(site, ids);
 }
 
-function sellsEverywhere(site: Site, ids: readonly number[]): void {
+function checkSellsEverywhere(site: Site, ids: readonly number[]): void {
   const last = ids.filter((id) => site.view(id).role !== 'removed').map((id) => site.buy(id, 1));
   const done = site.until(() => last.every(({ result }) => result !== null) && site.converged(), LIVENESS_MS);
   if (!done) {

@@ -13,7 +13,7 @@ interface Failure {
   readonly trace: readonly string[];
 }
 
-function failure(run: RunOptions, without: readonly (keyof Faults)[]): Failure | null {
+function findFailure(run: RunOptions, without: readonly (keyof Faults)[]): Failure | null {
   const trace: string[] = [];
   const faults = Object.fromEntries(without.map((kind) => [kind, CALM[kind]]));
   try {
@@ -30,21 +30,21 @@ function failure(run: RunOptions, without: readonly (keyof Faults)[]): Failure |
  * @returns the exit status: 1 if the seed breaks a rule
  */
 export function shrink(run: RunOptions): number {
-  let smallest = failure(run, []);
+  let smallest = findFailure(run, []);
   if (smallest === null) {
     process.stdout.write(`seed ${run.seed} with ${run.kiosks} kiosks breaks no rule\n`);
     return 0;
   }
   let without: (keyof Faults)[] = [];
   for (const kind of KINDS) {
-    const tried = failure(run, [...without, kind]);
+    const tried = findFailure(run, [...without, kind]);
     if (tried === null || tried.rule !== smallest.rule) continue;
     without = [...without, kind];
     smallest = tried;
   }
   const left = KINDS.filter((kind) => !without.includes(kind));
-  const story =
+  const lines =
     smallest.trace.length > TAIL ? [`... ${smallest.trace.length - TAIL} earlier lines`, ...smallest.trace.slice(-TAIL)] : smallest.trace;
-  process.stdout.write(`${story.join('\n')}\n${smallest.message}\nfaults needed: ${left.join(', ') || 'none'}\n`);
+  process.stdout.write(`${lines.join('\n')}\n${smallest.message}\nfaults needed: ${left.join(', ') || 'none'}\n`);
   return 1;
 }

@@ -1,34 +1,21 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { AdmitCommand } from '../../shared/commands/admit';
-import type { BuyCommand } from '../../shared/commands/buy';
-import type { CancelCommand } from '../../shared/commands/cancel';
-import type { Change, ChangeCommand } from '../../shared/commands/change';
-import type { ClerkCommand } from '../../shared/commands/clerk';
-import type { ConfirmCommand } from '../../shared/commands/confirm';
-import type { EventCommand } from '../../shared/commands/event';
-import type { HoldCommand } from '../../shared/commands/hold';
-import type { ImportCommand } from '../../shared/commands/import';
-import type { PaymentCommand } from '../../shared/commands/payment';
-import type { PrintCommand } from '../../shared/commands/print';
+import type { Change } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
-import type { ShiftCommand } from '../../shared/commands/shift';
 import type { VoidCommand } from '../../shared/commands/void';
-import type { WriteOffCommand } from '../../shared/commands/writeOff';
 import { PAGE_BYTES, RESERVES_VERSION } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { ENGINE_RULES, type EngineConfig, type EngineRules, isOtherLog, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type Message, messageSchema } from '../log/messages';
-import type { Member } from '../log/values';
-import type { Peer } from '../paxos';
-import { ALPHA } from '../paxos';
+import { ALPHA, type Peer } from '../paxos';
+import { member } from '../paxos/fixtures';
 import { Checker } from './checker';
 import { CALM, type Faults } from './faults';
-import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, SimulatedKiosk, type Variant } from './kiosk';
+import { CRASH_POINTS, type CrashPoint, LEDGER_CRASH_POINTS, SimulatedKiosk, type Variant, type World } from './kiosk';
 import { Random } from './random';
 import { Schedule } from './schedule';
-import { describeMessage } from './trace';
+import { formatForTrace } from './trace';
 import { demand } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
@@ -40,14 +27,14 @@ const REDIAL_MS = 2_000;
 /** Default number of slots between snapshots. */
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
-/** Crash points that are rarely reached. The others are used less often in proportion. */
-const SELDOM: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
-const RARE = 0.02;
+/** The crash points that are rarely reached. To compensate, the others crash the kiosk with a lower probability. */
+const RARE_POINTS: ReadonlySet<CrashPoint> = new Set(['save', 'installed', 'saved', 'dropped', ...LEDGER_CRASH_POINTS]);
+const COMMON_WEIGHT = 0.02;
 /** A response is less common than a message or a write, but not rare. */
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
-/** Messages kept for `echo`. */
-const ECHOES_MAX = 20_000;
+/** The limit on the messages that are recorded for `replayMessages`. */
+const MAX_RECORDED = 20_000;
 /** One message in this many is checked by the wire's schema. All of them are sent as JSON. */
 const SCHEMA_SAMPLE = 16;
 
@@ -73,11 +60,11 @@ export interface SiteOptions {
   readonly variant?: Variant;
   readonly trace?: (line: string) => void;
   /** An initial member whose site file has another capacity. */
-  readonly odd?: { readonly kiosk: KioskId; readonly capacity: number };
+  readonly mismatched?: { readonly kiosk: KioskId; readonly capacity: number };
 }
 
 /** A client's request, and its result once there is one. */
-export interface Asked {
+export interface ClientRequest {
   readonly command: Command;
   result: CommandResult | null;
   /** Why the client's last attempt ended without a result. */
@@ -86,28 +73,17 @@ export interface Asked {
   retries: boolean;
 }
 
-export interface AskedRead {
+export interface ClientRead {
   readonly kiosk: KioskId;
   readonly floor: number;
   confirmed: boolean;
 }
 
-/** The contents of a command, without its sender. */
-export type CommandContents =
-  | Pick<BuyCommand, 'op' | 'items' | 'payment' | 'shift' | 'hold'>
-  | Pick<PrintCommand, 'op' | 'sale' | 'tickets'>
-  | Pick<PaymentCommand, 'op' | 'sale' | 'payment'>
-  | Pick<ConfirmCommand, 'op' | 'sale' | 'tickets' | 'missing'>
-  | Pick<AdmitCommand, 'op' | 'action' | 'manager' | 'sale' | 'event' | 'number' | 'gate'>
-  | Pick<EventCommand, 'op' | 'action'>
-  | Pick<ClerkCommand, 'op' | 'action'>
-  | Pick<ShiftCommand, 'op' | 'action'>
-  | Pick<ImportCommand, 'op' | 'sale'>
-  | Pick<WriteOffCommand, 'op' | 'reserve' | 'soldUpTo'>
-  | Pick<HoldCommand, 'op' | 'action'>;
+/** A command without the fields that the kiosk fills in. */
+export type CommandContents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
 /** A simulated site: kiosks, network and clients, all driven by one seed. */
-export class Site {
+export class Site implements World {
   readonly random: Random;
   readonly checker = new Checker();
   readonly kiosks = new Map<KioskId, SimulatedKiosk>();
@@ -116,7 +92,7 @@ export class Site {
   readonly revoked = new Set<KioskId>();
   /** Called after a kiosk has applied an entry. */
   onApplied: (kiosk: KioskId, entry: AppliedEntry) => void = () => {};
-  /** If set, each new client makes one attempt with the timeout that this returns. For null it tries until it has a result. */
+  /** Returns the timeout of a new client, which then makes only one attempt. If it returns null, the client retries until it has a result. */
   drawTimeout: () => number | null = () => null;
   /** The kiosk whose state hash is altered in all messages to and from it, as if its state differed. */
   diverged: KioskId | null = null;
@@ -126,27 +102,25 @@ export class Site {
   readonly crashPoints = new Map<CrashPoint, { passed: number; crashed: number }>(
     [...CRASH_POINTS, ...LEDGER_CRASH_POINTS].map((name) => [name, { passed: 0, crashed: 0 }]),
   );
-  private readonly schedule = new Schedule();
+  readonly schedule = new Schedule();
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<string>();
   /** Directed pairs: the first kiosk knows of a link with the second. */
   private readonly links = new Set<string>();
   /** The requests that wait for a response, by handle. */
-  private readonly requests = new Map<number, Asked>();
-  private readonly reads = new Map<string, AskedRead>();
-  private readonly trace: (line: string) => void;
+  private readonly requests = new Map<number, ClientRequest>();
+  private readonly reads = new Map<string, ClientRead>();
   private readonly slow = new Map<KioskId, number>();
   /** When each link will have carried everything sent over it. */
   private readonly freeAt = new Map<string, number>();
-  private echoes: (() => void)[] | null = null;
+  private recorded: (() => void)[] | null = null;
   private counter = 0;
-  private troubles = 0;
+  private epoch = 0;
   private incarnations = 0;
 
   constructor(private readonly options: SiteOptions) {
     this.random = new Random(options.seed);
     this.faults = options.faults ?? CALM;
-    this.trace = options.trace ?? (() => {});
     const count = options.kiosks ?? options.initialMembers;
     for (let id = 1; id <= count; id += 1) this.kiosks.set(id, this.make(id));
     for (let id = 1; id <= count; id += 1) this.start(id);
@@ -180,37 +154,39 @@ export class Site {
     const kiosk = this.kiosk(id);
     if (kiosk.alive) return;
     if (kiosk.isBehind) this.wipe(id, true);
-    this.say(id, 'starts');
+    this.log(id, 'starts');
     kiosk.start();
     if (!kiosk.alive) return;
     this.tick(kiosk);
     for (const other of this.kiosks.keys()) if (other !== id) this.relink(id, other);
   }
 
-  /** Like kill -9 or a power cut. */
-  crash(id: KioskId): void {
-    const kiosk = this.kiosk(id);
-    if (!kiosk.alive) return;
-    this.say(id, 'dies');
-    kiosk.crash();
-    this.gone(id);
+  /** Simulates kill -9 or a power cut. The other kiosks soon notice that its sockets are closed. */
+  crash(id: KioskId, why = 'crashes'): void {
+    if (!this.kiosk(id).alive) return;
+    this.log(id, why);
+    this.kiosk(id).crash();
+    for (const other of this.kiosks.keys()) {
+      this.links.delete(pair(id, other));
+      if (other !== id) this.unlink(other, id, this.random.int(LINK_MS.min, LINK_MS.max));
+    }
   }
 
-  /** Its next write fails, and it ends. */
+  /** Makes a kiosk's next write fail, which stops the kiosk. */
   failDisk(id: KioskId): void {
-    this.say(id, 'disk begins to fail');
+    this.log(id, 'disk begins to fail');
     this.kiosk(id).failDisk();
   }
 
   /** Repairs its disk and restarts the kiosk if it ended. */
-  mendDisk(id: KioskId): void {
-    this.kiosk(id).mendDisk();
+  repairDisk(id: KioskId): void {
+    this.kiosk(id).repairDisk();
     this.start(id);
   }
 
   /** Begins a new generation at this kiosk, which must have everything that was chosen. All links are made again. */
   recover(id: KioskId): void {
-    this.say(id, 'is recovered');
+    this.log(id, 'is recovered');
     this.checker.recovering(this.kiosk(id), () => this.kiosk(id).input({ type: 'recover', at: Math.round(this.now) }));
     for (const other of this.kiosks.keys()) {
       if (other === id) continue;
@@ -223,52 +199,44 @@ export class Site {
     }
   }
 
-  /** The others notice that this kiosk ended. */
-  private gone(id: KioskId): void {
-    for (const other of this.kiosks.keys()) {
-      this.links.delete(pair(id, other));
-      if (other !== id) this.unlink(other, id, this.random.int(LINK_MS.min, LINK_MS.max));
-    }
-  }
-
-  /** Deletes its data folder with its marker. It returns as a new incarnation. */
+  /** Deletes a kiosk's data folder, so that it returns as a new incarnation. */
   wipe(id: KioskId, known = false): void {
     this.incarnations += 1;
-    this.say(id, 'lost its data');
+    this.log(id, 'lost its data');
     this.kiosk(id).wipe(`incarnation${id}x${this.incarnations}`, known);
   }
 
-  /** Copies its disk. The result puts the copy back, as from a backup; the kiosk must not be running then. */
+  /** Copies a kiosk's disk. Returns a function that restores the copy, as from a backup, provided that the kiosk is not running then. */
   copy(id: KioskId): () => void {
     const putBack = this.kiosk(id).copy();
     return () => {
-      this.say(id, 'gets an older copy of its disk');
+      this.log(id, 'gets an older copy of its disk');
       putBack();
     };
   }
 
   /** The disk of a stopped kiosk loses its newest records, though they were synced. */
   lose(id: KioskId, records: number): void {
-    this.say(id, `loses the last ${records} records of its journal`);
+    this.log(id, `loses the last ${records} records of its journal`);
     this.kiosk(id).lose(records);
     this.checker.onLoss(this.kiosk(id));
   }
 
   pause(id: KioskId, ms: number): void {
-    this.say(id, `is paused for ${ms} ms`);
+    this.log(id, `is paused for ${ms} ms`);
     this.kiosk(id).pause(ms);
   }
 
   /** From now on each sync of its disk takes this much longer. */
   slowDisk(id: KioskId, ms: number): void {
-    this.say(id, `disk becomes ${ms} ms slower`);
+    this.log(id, `disk becomes ${ms} ms slower`);
     this.slow.set(id, ms);
   }
 
-  /** Cuts the link in one direction. `loud`: both notice at once that it is closed. */
+  /** Cuts the link in one direction. If `loud`, both ends notice at once that it is closed, and not only by a missing heartbeat. */
   cutOneWay(from: KioskId, to: KioskId, loud = false): void {
     this.cuts.add(pair(from, to));
-    this.say(from, `is cut off from kiosk ${to}`);
+    this.log(from, `is cut off from kiosk ${to}`);
     for (const [a, b] of [
       [from, to],
       [to, from],
@@ -284,7 +252,7 @@ export class Site {
 
   /** Holds back all messages from and to a kiosk, then delivers them together, like TCP after a short interruption. */
   stall(id: KioskId, ms: number): void {
-    this.say(id, `is unreachable for ${ms} ms`);
+    this.log(id, `is unreachable for ${ms} ms`);
     for (const other of this.kiosks.keys())
       if (other !== id) for (const link of [pair(id, other), pair(other, id)]) this.freeAt.set(link, this.now + ms);
   }
@@ -304,12 +272,12 @@ export class Site {
   }
 
   heal(): void {
-    this.say(0, 'all links are restored');
+    this.log(0, 'all links are restored');
     this.cuts.clear();
     for (const a of this.kiosks.keys()) for (const b of this.kiosks.keys()) if (a < b) this.relink(a, b);
   }
 
-  /** The kiosk that says it leads and serves; null if none does, or several. */
+  /** Returns the leader, or null unless exactly one kiosk claims to be the leader. */
   leader(): KioskId | null {
     const leaders = [...this.kiosks.values()].filter((kiosk) => kiosk.engine?.view(kiosk.clock()).role === 'leader');
     return leaders.length === 1 ? leaders[0]!.id : null;
@@ -325,55 +293,50 @@ export class Site {
     return this.leader()!;
   }
 
-  buy(kiosk: KioskId, n = 1, requestId = this.newId('r')): Asked {
-    const command: BuyCommand = { op: 'buy', ...this.base(kiosk, requestId), items: [{ event: 'demo', category: 'adult', n }] };
-    return this.ask(kiosk, command);
+  buy(kiosk: KioskId, n = 1, requestId = this.newId('r')): ClientRequest {
+    return this.submit(kiosk, { op: 'buy', items: [{ event: 'demo', category: 'adult', n }] }, requestId);
   }
 
-  change(kiosk: KioskId, kind: Exclude<Change['kind'], 'address'>, target: KioskId, requestId = this.newId('c')): Asked {
-    const command: ChangeCommand = { op: 'change', ...this.base(kiosk, requestId), change: { kind, kiosk: target } };
-    return this.ask(kiosk, command);
+  change(kiosk: KioskId, kind: Exclude<Change['kind'], 'address'>, target: KioskId, requestId = this.newId('c')): ClientRequest {
+    return this.submit(kiosk, { op: 'change', change: { kind, kiosk: target } }, requestId);
   }
 
-  move(kiosk: KioskId, target: KioskId, port: number): Asked {
-    const change: Change = { kind: 'address', kiosk: target, host: '127.0.0.1', port };
-    return this.ask(kiosk, { op: 'change', ...this.base(kiosk, this.newId('c')), change });
+  move(kiosk: KioskId, target: KioskId, port: number): ClientRequest {
+    return this.submit(kiosk, { op: 'change', change: { kind: 'address', kiosk: target, host: '127.0.0.1', port } }, this.newId('c'));
   }
 
-  cancel(kiosk: KioskId, target: string, requestId = this.newId('x')): Asked {
-    const command: CancelCommand = { op: 'cancel', ...this.base(kiosk, requestId), target };
-    return this.ask(kiosk, command);
+  cancel(kiosk: KioskId, target: string, requestId = this.newId('x')): ClientRequest {
+    return this.submit(kiosk, { op: 'cancel', target }, requestId);
   }
 
-  void(kiosk: KioskId, sale: string, rest: Pick<VoidCommand, 'tickets' | 'manager' | 'shift'> = {}): Asked {
-    return this.ask(kiosk, { op: 'void', ...this.base(kiosk, this.newId('v')), sale, ...rest });
+  void(kiosk: KioskId, sale: string, rest: Pick<VoidCommand, 'tickets' | 'manager' | 'shift'> = {}): ClientRequest {
+    return this.submit(kiosk, { op: 'void', sale, ...rest }, this.newId('v'));
   }
 
-  /** Claims all tickets of a sale for the printer. */
-  print(kiosk: KioskId, sale: string, numbers: readonly number[], requestId = this.newId('p')): Asked {
-    const tickets = numbers.map((number) => ({ event: 'demo', number }));
-    const command: PrintCommand = { op: 'print', ...this.base(kiosk, requestId), sale, tickets };
-    return this.ask(kiosk, command);
+  /** Claims tickets of a sale for printing. */
+  print(kiosk: KioskId, sale: string, numbers: readonly number[], requestId = this.newId('p')): ClientRequest {
+    return this.submit(kiosk, { op: 'print', sale, tickets: numbers.map((number) => ({ event: 'demo', number })) }, requestId);
   }
 
-  /** Any other command. */
-  submit(kiosk: KioskId, contents: CommandContents, requestId = this.newId('o')): Asked {
-    return this.ask(kiosk, { ...contents, ...this.base(kiosk, requestId) });
+  /** Sends a kiosk any command, as a client. */
+  submit(kiosk: KioskId, contents: CommandContents, requestId = this.newId('o')): ClientRequest {
+    const issued = this.kiosk(kiosk).tickets.applied;
+    return this.ask(kiosk, { ...contents, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
   }
 
   /** Stops forwarding a buy, as when a clerk's request times out. */
-  withdraw(kiosk: KioskId, asked: Asked): void {
+  withdraw(kiosk: KioskId, asked: ClientRequest): void {
     asked.retries = false;
     this.kiosk(kiosk).input({ type: 'withdraw', requestId: asked.command.requestId });
   }
 
   /** Sends the same request at another kiosk. */
-  retry(kiosk: KioskId, { command }: Asked): Asked {
+  retry(kiosk: KioskId, { command }: ClientRequest): ClientRequest {
     return this.ask(kiosk, { ...command, kiosk });
   }
 
-  read(kiosk: KioskId): AskedRead {
-    const read: AskedRead = { kiosk, floor: this.checker.readFloor(), confirmed: false };
+  read(kiosk: KioskId): ClientRead {
+    const read: ClientRead = { kiosk, floor: this.checker.readFloor(), confirmed: false };
     this.startRead(read);
     return read;
   }
@@ -384,42 +347,40 @@ export class Site {
     return alive.every((kiosk) => kiosk.tickets.applied === this.checker.length);
   }
 
-  /** Number of sales in the state applied at this kiosk. */
+  /** Returns the number of sold tickets of the first event, in this kiosk's state. */
   sold(id: KioskId): number {
     return this.kiosk(id).tickets.events()[0]?.sold ?? 0;
   }
 
-  /** Runs later, unless `quiet` is called before. */
+  /** Runs later, unless `cancelLater` is called first. */
   later(ms: number, run: () => void): void {
-    const { troubles } = this;
+    const { epoch } = this;
     this.schedule.after(ms, () => {
-      if (troubles === this.troubles) run();
+      if (epoch === this.epoch) run();
     });
   }
 
-  /** Drops everything planned by `later`. */
-  quiet(): void {
-    this.troubles += 1;
+  /** Drops everything that was scheduled with `later`. */
+  cancelLater(): void {
+    this.epoch += 1;
   }
 
-  say(kiosk: KioskId, text: string): void {
-    this.trace(`${String(Math.round(this.now)).padStart(7)} ${kiosk === 0 ? ' ' : kiosk}  ${text}`);
+  /** Adds a line to the trace. Kiosk 0 stands for the whole site. A function is only called if the run is traced. */
+  log(kiosk: KioskId, text: string | (() => string)): void {
+    this.options.trace?.(`${String(Math.round(this.now)).padStart(7)} ${kiosk || ' '}  ${typeof text === 'string' ? text : text()}`);
   }
 
-  private ask(kiosk: KioskId, given: Command): Asked {
+  private ask(kiosk: KioskId, given: Command): ClientRequest {
     const command = this.options.keep !== undefined && (given.op === 'buy' || given.op === 'admit') ? { secret: 1, ...given } : given;
     if (command.op === 'confirm' && command.missing !== undefined) this.checker.reserves.missing.add(command.sale);
     const timeoutMs = this.drawTimeout();
-    const asked: Asked = { command, result: null, retries: timeoutMs === null };
-    this.say(
-      kiosk,
-      `request: ${command.op} ${command.op === 'change' ? `${command.change.kind} ${command.change.kiosk}` : ''} (${command.requestId})`,
-    );
+    const asked: ClientRequest = { command, result: null, retries: timeoutMs === null };
+    this.log(kiosk, `request ${command.requestId}: ${command.op === 'change' ? formatForTrace(command.change) : command.op}`);
     this.attempt(this.kiosk(kiosk), asked, timeoutMs ?? Number.POSITIVE_INFINITY);
     return asked;
   }
 
-  private attempt(kiosk: SimulatedKiosk, asked: Asked, timeoutMs: number): void {
+  private attempt(kiosk: SimulatedKiosk, asked: ClientRequest, timeoutMs: number): void {
     if (!kiosk.alive) return;
     const { command } = asked;
     this.counter += 1;
@@ -428,11 +389,11 @@ export class Site {
     kiosk.input({ type: 'request', handle: this.counter, command, timeoutMs });
   }
 
-  private onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void {
+  onResponse(kiosk: SimulatedKiosk, handle: number, outcome: Outcome): void {
     const asked = this.requests.get(handle);
     demand(asked !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one request`);
     this.requests.delete(handle);
-    this.say(kiosk.id, `response to ${asked.command.requestId}: ${outcome.kind}`);
+    this.log(kiosk.id, `response to ${asked.command.requestId}: ${outcome.kind}`);
     this.checker.onResponse(kiosk, asked.command, outcome);
     if (outcome.kind === 'applied') asked.result = outcome.result;
     else {
@@ -441,14 +402,14 @@ export class Site {
     }
   }
 
-  private startRead(read: AskedRead): void {
+  private startRead(read: ClientRead): void {
     const id = this.newId('read');
     this.reads.set(id, read);
     this.kiosk(read.kiosk).input({ type: 'read', id, timeoutMs: Number.POSITIVE_INFINITY });
   }
 
   /** The client repeats a read until it is confirmed. */
-  private onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void {
+  onRead(kiosk: SimulatedKiosk, id: string, confirmed: boolean): void {
     const read = this.reads.get(id);
     demand(read !== undefined, 'one response', `kiosk ${kiosk.id} responds twice to one read`);
     this.reads.delete(id);
@@ -463,10 +424,6 @@ export class Site {
     this.schedule.after(0, () => kiosk.engine === engine && run());
   }
 
-  private base(kiosk: KioskId, requestId: string) {
-    return { requestId, kiosk, clerk: 'ann', issued: this.kiosk(kiosk).tickets.applied, at: Math.round(this.now) };
-  }
-
   private newId(what: string): string {
     this.counter += 1;
     return `${what}${this.counter}`;
@@ -475,7 +432,7 @@ export class Site {
   private make(id: KioskId): SimulatedKiosk {
     const { options } = this;
     const { keep } = options;
-    const capacity = options.odd?.kiosk === id ? options.odd.capacity : (options.capacity ?? 1_000);
+    const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
     const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'> = {
       uid: 'uid00000',
       // Its cash is rounded.
@@ -493,64 +450,29 @@ export class Site {
       initialMembers: Array.from({ length: options.initialMembers }, (_, index) => index + 1),
       events: [{ id: 'demo', name: 'Demo', capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1203 }] }],
     };
-    const member = { ...makeMember(id), priority: options.priorities?.get(id) ?? 0 };
-    return new SimulatedKiosk(id, member, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this.random, {
-      now: () => this.now,
-      after: (delayMs, run) => this.schedule.after(delayMs, run),
-      syncMs: (kiosk) => this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.slow.get(kiosk.id) ?? 0),
-      send: (from, to, message) => this.send(from, to, message),
-      onApplied: (kiosk, entry) => {
-        this.checker.onApplied(kiosk, entry);
-        this.onApplied(kiosk.id, entry);
-        this.say(
-          kiosk.id,
-          `applies ${entry.slot}: ${entry.value.kind} ${entry.results.map((result) => (result.ok ? result.op : result.reason)).join(' ')}`,
-        );
-      },
-      onDurable: (kiosk, records) => this.checker.onDurable(kiosk, records),
-      onResponse: (kiosk, response) =>
-        response.type === 'response'
-          ? this.onResponse(kiosk, response.handle, response.outcome)
-          : this.onRead(kiosk, response.id, response.confirmed),
-      log: (kiosk, line) => this.say(kiosk.id, line),
-      onStopped: (kiosk) => {
-        this.say(kiosk.id, `stops: ${kiosk.stopped}`);
-        this.checker.onStopped(kiosk);
-        this.gone(kiosk.id);
-      },
-      onFault: (kiosk) => {
-        this.say(kiosk.id, 'ends: its disk failed');
-        this.gone(kiosk.id);
-      },
-      onRestart: (kiosk) => this.checker.onRestart(kiosk),
-      onSnapshot: (kiosk, slot) => this.checker.onSnapshot(kiosk, slot),
-      onInstalled: (kiosk, snapshot) => {
-        this.say(kiosk.id, `continues from the snapshot of slot ${snapshot.slot}`);
-        this.checker.onInstalled(kiosk, snapshot);
-      },
-      historyAt: (kiosk) =>
-        [...this.kiosks.values()].some(
-          (other) =>
-            other !== kiosk &&
-            other.alive &&
-            other.disk.firstSlot === 1 &&
-            other.tickets.applied > 0 &&
-            this.links.has(pair(kiosk.id, other.id)),
-        ),
-      crashPoint: (kiosk, name) => this.crashPoint(kiosk, name),
-    });
+    const self = { ...member(id), priority: options.priorities?.get(id) ?? 0 };
+    return new SimulatedKiosk(id, self, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this);
   }
 
-  /** The kiosk may crash here. It restarts a little later. */
-  private crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean {
+  /** Draws the duration of a kiosk's next sync. */
+  syncMs({ id }: SimulatedKiosk): number {
+    return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.slow.get(id) ?? 0);
+  }
+
+  /** Reports whether a kiosk has a link to one that has the whole history. */
+  canFetchHistory({ id }: SimulatedKiosk): boolean {
+    const linked = [...this.kiosks.values()].filter((other) => other.alive && this.links.has(pair(id, other.id)));
+    return linked.some(({ disk, tickets }) => disk.firstSlot === 1 && tickets.applied > 0);
+  }
+
+  /** Crashes a kiosk with some probability, and restarts it a little later. Returns whether it crashed. */
+  crashPoint(kiosk: SimulatedKiosk, name: CrashPoint): boolean {
     const count = this.crashPoints.get(name)!;
     count.passed += 1;
-    const weight = SELDOM.has(name) ? 1 : name === 'response' ? RESPONSE_WEIGHT : RARE;
+    const weight = RARE_POINTS.has(name) ? 1 : name === 'response' ? RESPONSE_WEIGHT : COMMON_WEIGHT;
     if (!this.random.chance(this.faults.crashPointChance * weight)) return false;
     count.crashed += 1;
-    this.say(kiosk.id, `crashes at "${name}"`);
-    kiosk.crash();
-    this.gone(kiosk.id);
+    this.crash(kiosk.id, `crashes at "${name}"`);
     this.schedule.after(this.random.int(DOWN_MS.min, DOWN_MS.max), () => this.start(kiosk.id));
     return true;
   }
@@ -564,31 +486,31 @@ export class Site {
     });
   }
 
-  /** Records delivered messages from now on, for `echo`. */
-  listen(): void {
-    this.echoes = [];
+  /** Records delivered messages from now on, for `replayMessages`. */
+  recordMessages(): void {
+    this.recorded = [];
   }
 
   /** Delivers all recorded messages again. @returns how many */
-  echo(): number {
-    const echoes = this.echoes ?? [];
-    this.echoes = null;
-    for (const again of echoes) again();
-    return echoes.length;
+  replayMessages(): number {
+    const recorded = this.recorded ?? [];
+    this.recorded = null;
+    for (const again of recorded) again();
+    return recorded.length;
   }
 
-  private send(from: SimulatedKiosk, to: KioskId, message: Message): void {
+  send(from: SimulatedKiosk, to: KioskId, message: Message): void {
     this.checker.onSend(from, message);
     this.messageCounts.set(message.t, (this.messageCounts.get(message.t) ?? 0) + 1);
     // Messages are only sent over a link. None is kept for later.
     if (!this.links.has(pair(from.id, to))) return;
     const { faults, random } = this;
-    const copies = random.chance(faults.doubling) ? 2 : 1;
+    const copies = random.chance(faults.duplication) ? 2 : 1;
     const { identity } = from;
     for (let copy = 0; copy < copies; copy += 1) {
       if (random.chance(faults.loss) || this.cuts.has(pair(from.id, to))) continue;
       const late = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
-      const { arrived, bytes } = travel(message);
+      const { arrived, bytes } = serialize(message);
       const delay = random.int(faults.delayMin, faults.delayMax) + late + this.transferMs(pair(from.id, to), bytes);
       this.schedule.after(delay, () => this.deliver(from.id, to, identity, arrived()));
     }
@@ -605,10 +527,10 @@ export class Site {
   private deliver(from: KioskId, to: KioskId, identity: { kiosk: KioskId; incarnation: string }, json: Message): void {
     if (this.cuts.has(pair(from, to)) || !this.kiosk(to).alive) return;
     this.counter += 1;
-    if (this.echoes !== null && this.echoes.length < ECHOES_MAX) this.echoes.push(() => this.deliver(from, to, identity, json));
+    if (this.recorded !== null && this.recorded.length < MAX_RECORDED) this.recorded.push(() => this.deliver(from, to, identity, json));
     const checked = this.counter % SCHEMA_SAMPLE === 0 ? messageSchema.parse(json) : json;
     const message = this.diverged === from || this.diverged === to ? withOtherHash(checked) : checked;
-    if (message.t !== 'ping' && message.t !== 'pong') this.say(to, `<- ${from}  ${describeMessage(message)}`);
+    if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
   }
 
@@ -627,7 +549,7 @@ export class Site {
         if (!linked && self === a) this.schedule.after(REDIAL_MS, () => this.relink(a, b));
         if (!linked || !this.kiosk(self).alive) return;
         this.links.add(pair(self, other));
-        this.kiosk(self).input({ type: 'connected', peer: this.introduced(other, self) });
+        this.kiosk(self).input({ type: 'connected', peer: this.describePeer(other, self) });
       });
     }
   }
@@ -637,12 +559,12 @@ export class Site {
     return kiosk.engine!.guard.logStatus(kiosk.clock());
   }
 
-  /** What one kiosk learns of another in the handshake. */
-  private introduced(other: KioskId, to: KioskId): Peer {
-    const { member, supports, engine } = this.kiosk(other);
+  /** Returns what kiosk `to` learns about kiosk `other` in the handshake. */
+  private describePeer(other: KioskId, to: KioskId): Peer {
+    const { member: self, supports, engine } = this.kiosk(other);
     const { incarnation } = this.kiosk(to).member;
     const remembers = engine?.remembers(to).find((remembered) => remembered.incarnation === incarnation) ?? null;
-    return { ...member, supports, remembers };
+    return { ...self, supports, remembers };
   }
 
   private unlink(self: KioskId, other: KioskId, delayMs: number): void {
@@ -660,7 +582,7 @@ export class Site {
 }
 
 /** Copies a message by way of JSON, so that sender and receiver share nothing. */
-function travel(message: Message): { readonly arrived: () => Message; readonly bytes: number } {
+function serialize(message: Message): { readonly arrived: () => Message; readonly bytes: number } {
   if (message.t === 'snapshot-page') {
     const { bytes, ...rest } = message;
     const copy = bytes.slice();
@@ -677,8 +599,4 @@ function withOtherHash(message: Message): Message {
 
 function pair(from: KioskId, to: KioskId): string {
   return `${from}>${to}`;
-}
-
-function makeMember(kiosk: KioskId): Member {
-  return { kiosk, incarnation: `incarnation${kiosk}`, name: `Kiosk ${kiosk}`, host: '127.0.0.1', port: 7400 + kiosk, priority: 0 };
 }

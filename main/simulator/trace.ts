@@ -1,51 +1,15 @@
 import { formatBallot } from '../../shared/ballot';
-import type { Message } from '../log/messages';
 
-/** A short description of a message, for traces. */
-export function describeMessage(message: Message): string {
-  switch (message.t) {
-    case 'ping':
-    case 'pong':
-      return `${message.t} ${message.round}`;
-    case 'prepare':
-      return `prepare ${formatBallot(message.ballot)} from slot ${message.from}`;
-    case 'promise': {
-      const slots = message.entries.map(({ slot, ballot }) => `${slot}@${formatBallot(ballot)}`).join(' ');
-      return `promise ${formatBallot(message.ballot)}, chosen ${message.chosen}, holds ${slots || 'nothing'}`;
-    }
-    case 'accept':
-      return `accept ${formatBallot(message.ballot)} ${message.entries.map(({ slot, value }) => `${slot}=${value.kind}`).join(' ')}, chosen ${message.chosen}`;
-    case 'accepted':
-      return `accepted ${formatBallot(message.ballot)} ${message.slots.join(' ')}`;
-    case 'reject':
-      return `reject ${formatBallot(message.ballot)}, promised ${formatBallot(message.promised)}`;
-    case 'commit':
-      return `commit ${formatBallot(message.ballot)} up to ${message.chosen}`;
-    case 'hold':
-    case 'held':
-      return `${message.t} ${formatBallot(message.ballot)} up to ${message.slot}`;
-    case 'log-request':
-      return `log request from ${message.from}`;
-    case 'snapshot-request':
-      return `snapshot request ${message.slot}, part ${message.part}`;
-    case 'snapshot-page':
-      return `snapshot ${message.slot}, part ${message.part} of ${message.parts}`;
-    case 'history-request':
-    case 'history-page':
-      return `${message.t} up to ${message.to}`;
-    case 'log-page':
-      return `log page ${message.entries.map(({ slot }) => slot).join(' ')}, chosen ${message.chosen}`;
-    case 'forward':
-      return `forward ${message.commands.map(({ requestId }) => requestId).join(' ')}, hops ${message.hops}`;
-    case 'read':
-      return `read ${message.id}`;
-    case 'read-index':
-      return `read index ${message.id} = ${message.index}`;
-    case 'sign':
-      return `sign ${message.founding.members.map(({ kiosk }) => kiosk).join(' ')}`;
-    case 'hand-over':
-      return `hand over ${formatBallot(message.ballot)}`;
-    case 'printer':
-      return `printer ${message.state}`;
-  }
+/** Fields that would make a line of the trace too long. */
+const OMITTED: ReadonlySet<string> = new Set(['status', 'bytes', 'hash', 'founding', 'message', 'said']);
+
+/** Formats a message or a log entry as one short line of the trace. Commands are abbreviated to their request ids. */
+export function formatForTrace(value: object): string {
+  const text = JSON.stringify(value, (key, field) => {
+    if (OMITTED.has(key)) return undefined;
+    if (key === 'ballot' || key === 'promised') return formatBallot(field);
+    if (key === 'value') return field.kind === 'batch' ? field.commands : field.kind;
+    return field?.requestId ?? (field?.ok === undefined ? field : (field.reason ?? field.op));
+  });
+  return text.slice(1, -1).replaceAll('"', '').replaceAll(',', ' ');
 }

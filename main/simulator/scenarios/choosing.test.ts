@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { ALPHA } from '../../paxos';
 import { CALM } from '../faults';
-import { ended, grow, opened, SEEDS, settled } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   it('S1: a new leader that is behind learns the chosen slots before it proposes', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     site.isolate(3);
-    for (let sale = 0; sale < 5; sale += 1) ended(site, site.buy(1, 2));
+    for (let sale = 0; sale < 5; sale += 1) awaitResult(site, site.buy(1, 2));
     const before = site.checker.length;
     site.crash(1);
     site.heal();
     // Kiosk 3 has seen none of this. It must not propose a new value in a slot that kiosk 2 has applied.
     const asked = site.buy(3, 1);
-    expect(ended(site, asked)).toMatchObject({ ok: true });
-    settled(site);
+    expect(awaitResult(site, asked)).toMatchObject({ ok: true });
+    awaitConvergence(site);
     expect(site.checker.length).toBeGreaterThan(before);
     expect(site.sold(3)).toBe(11);
   });
 
   it('S3: from its first slot on, a majority of the new configuration decides', () => {
-    const site = opened(seed, { kiosks: 5 });
-    ended(site, site.change(1, 'add', 4));
-    settled(site);
+    const site = openSite(seed, { kiosks: 5 });
+    awaitResult(site, site.change(1, 'add', 4));
+    awaitConvergence(site);
     const added = site.change(1, 'add', 5);
     // The change is chosen but not yet in force when kiosks 3 and 5 fail.
     expect(site.until(() => site.checker.members.length === 5, 10_000)).toBe(true);
@@ -31,41 +31,41 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     const sale = site.buy(1, 1);
     site.run(3_000);
     // 1, 2 and 4 are three of five and continue. The checker sees that each slot has a majority of its own configuration.
-    expect(ended(site, sale)).toMatchObject({ ok: true });
+    expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     site.isolate(4);
     const stranded = site.buy(1, 1);
     site.run(3_000);
     // 1 and 2 were a majority of three. They are none of five.
     expect(stranded.result).toBeNull();
     site.heal();
-    ended(site, added);
-    ended(site, stranded);
-    settled(site);
+    awaitResult(site, added);
+    awaitResult(site, stranded);
+    awaitConvergence(site);
     expect(site.sold(5)).toBe(2);
   });
 
   it('S4: each slot is decided by its own configuration, with a thousand sales queued around a change', () => {
-    const site = opened(seed, { kiosks: 5, capacity: 5_000 });
+    const site = openSite(seed, { kiosks: 5, capacity: 5_000 });
     const sales = Array.from({ length: 1_000 }, (_, index) => {
       if (index === 300) site.change(2, 'add', 4);
       if (index === 600) site.change(3, 'add', 5);
       return site.buy((index % 3) + 1, 1);
     });
-    for (const sale of sales) ended(site, sale, 30_000);
+    for (const sale of sales) awaitResult(site, sale, 30_000);
     expect(site.until(() => site.checker.members.length === 5, 20_000)).toBe(true);
-    settled(site, 20_000);
+    awaitConvergence(site, 20_000);
     expect(site.sold(5)).toBe(1_000);
   });
 
   it('S4: a change comes into force without traffic, ALPHA slots later', () => {
-    const site = opened(seed, { kiosks: 4 });
+    const site = openSite(seed, { kiosks: 4 });
     const slot = site.checker.length + 1;
-    grow(site, 1, [4]);
+    addKiosks(site, 1, [4]);
     expect(site.view(2).inForceFrom).toBe(slot + ALPHA);
-    settled(site);
+    awaitConvergence(site);
     // Now a majority is three of four.
     site.isolate(3);
-    expect(ended(site, site.buy(1, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(1, 1))).toMatchObject({ ok: true });
     site.isolate(4);
     const stranded = site.buy(1, 1);
     site.run(3_000);
@@ -73,7 +73,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   });
 
   it('S5: a gap is filled with a no-op only if nobody in the majority has a value for it', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     // Single Accepts get lost while the leader has several in flight. Then it crashes.
@@ -85,15 +85,15 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     });
     site.crash(leader);
     site.faults = { ...site.faults, loss: 0 };
-    expect(ended(site, site.buy(others[0]!, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(others[0]!, 1))).toMatchObject({ ok: true });
     site.start(leader);
-    settled(site);
+    awaitConvergence(site);
     // Every acknowledged sale exists once. The checker has compared the answers.
     for (const sale of sales) if (sale.result !== null) expect(sale.result).toMatchObject({ ok: true });
   });
 
   it("S8: after a restart, a kiosk's first ballot is higher than any that it sent before", () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     for (let round = 0; round < 5; round += 1) {
       const leader = site.awaitLeader();
       site.crash(leader);
@@ -101,14 +101,24 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
       site.start(leader);
       site.run(1_500);
     }
-    ended(site, site.buy(2, 1));
-    settled(site);
+    awaitResult(site, site.buy(2, 1));
+    awaitConvergence(site);
   });
 
   it('S9 and S10: late, repeated and reordered messages change nothing, across elections and restarts', () => {
-    const site = opened(seed, {
+    const site = openSite(seed, {
       kiosks: 3,
-      faults: { ...CALM, loss: 0.05, doubling: 0.3, delayMin: 0, delayMax: 60, lateChance: 0.1, lateMax: 6_000, syncMin: 1, syncMax: 30 },
+      faults: {
+        ...CALM,
+        loss: 0.05,
+        duplication: 0.3,
+        delayMin: 0,
+        delayMax: 60,
+        lateChance: 0.1,
+        lateMax: 6_000,
+        syncMin: 1,
+        syncMax: 30,
+      },
     });
     const sales = [];
     for (let round = 0; round < 12; round += 1) {
@@ -124,8 +134,8 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     }
     site.faults = { ...site.faults, loss: 0, lateChance: 0 };
     site.run(7_000);
-    ended(site, site.buy(1, 1));
-    settled(site);
+    awaitResult(site, site.buy(1, 1));
+    awaitConvergence(site);
     const acknowledged = sales.filter(({ result }) => result?.ok).length;
     expect(site.sold(1)).toBeGreaterThan(acknowledged);
     expect(acknowledged).toBeGreaterThan(30);
@@ -136,18 +146,18 @@ describe('choosing values, much later', () => {
   it('S10: all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', {
     timeout: 600_000,
   }, () => {
-    const site = opened(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
-    site.listen();
+    const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
+    site.recordMessages();
     for (let round = 0; round < 3; round += 1) {
-      for (let sale = 0; sale < 40; sale += 1) ended(site, site.buy((sale % 3) + 1, 1));
+      for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1));
       const leader = site.leader()!;
-      if (round === 1) grow(site, leader, [4]);
-      if (round === 2) ended(site, site.change(leader, 'leader', (leader % 3) + 1));
+      if (round === 1) addKiosks(site, leader, [4]);
+      if (round === 2) awaitResult(site, site.change(leader, 'leader', (leader % 3) + 1));
       else {
         site.crash(leader);
         site.awaitLeader();
         site.start(leader);
-        settled(site);
+        awaitConvergence(site);
       }
     }
     const later = site.checker.length + 10_000;
@@ -155,24 +165,24 @@ describe('choosing values, much later', () => {
       for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
       site.run(15);
     }
-    settled(site);
+    awaitConvergence(site);
     site.run(500);
     const all = [1, 2, 3, 4];
-    const standing = () =>
+    const readState = () =>
       all.map((kiosk) => {
         const { role, ballot, leader, members } = site.view(kiosk);
         const promises = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
         return { role, ballot, leader, members, promises, events: site.kiosk(kiosk).tickets.events() };
       });
-    const before = standing();
+    const before = readState();
     const { length } = site.checker;
-    expect(site.echo()).toBeGreaterThan(5_000);
-    expect(standing()).toEqual(before);
+    expect(site.replayMessages()).toBeGreaterThan(5_000);
+    expect(readState()).toEqual(before);
     expect(site.checker.length).toBe(length);
     // Repeated requests are in the log again, as duplicates.
     site.run(1_000);
-    settled(site);
-    expect(standing()).toEqual(before);
-    expect(ended(site, site.buy(1, 1), 100)).toMatchObject({ ok: true });
+    awaitConvergence(site);
+    expect(readState()).toEqual(before);
+    expect(awaitResult(site, site.buy(1, 1), 100)).toMatchObject({ ok: true });
   });
 });

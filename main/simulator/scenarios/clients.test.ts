@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ended, opened, SEEDS, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('clients, seed %i', (seed) => {
   it('S18: a request is sold once, at whichever kiosk the clerk repeats it', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const [one = 0, two = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     const sale = site.buy(leader, 3);
@@ -12,54 +12,54 @@ describe.each(SEEDS)('clients, seed %i', (seed) => {
     site.crash(leader);
     const again = site.retry(one, sale);
     const third = site.retry(two, sale);
-    const first = ended(site, again);
+    const first = awaitResult(site, again);
     expect(first).toMatchObject({ ok: true });
-    expect(ended(site, third)).toEqual(first);
+    expect(awaitResult(site, third)).toEqual(first);
     site.start(leader);
     site.run(2_000);
-    expect(ended(site, site.retry(leader, sale))).toEqual(first);
-    settled(site);
+    expect(awaitResult(site, site.retry(leader, sale))).toEqual(first);
+    awaitConvergence(site);
     expect(site.sold(one)).toBe(3);
   });
 
   it('S18: a used id with other contents is refused', () => {
-    const site = opened(seed);
-    ended(site, site.buy(1, 2, 'same'));
-    settled(site);
-    expect(ended(site, site.buy(2, 3, 'same'))).toMatchObject({ ok: false, reason: 'id_reused' });
+    const site = openSite(seed);
+    awaitResult(site, site.buy(1, 2, 'same'));
+    awaitConvergence(site);
+    expect(awaitResult(site, site.buy(2, 3, 'same'))).toMatchObject({ ok: false, reason: 'id_reused' });
     expect(site.sold(1)).toBe(2);
   });
 
   it('S20: if two kiosks ask for the last ticket, one gets it', () => {
-    const site = opened(seed, { capacity: 5 });
-    ended(site, site.buy(1, 4));
-    settled(site);
-    const results = [2, 3].map((kiosk) => site.buy(kiosk, 1)).map((asked) => ended(site, asked));
+    const site = openSite(seed, { capacity: 5 });
+    awaitResult(site, site.buy(1, 4));
+    awaitConvergence(site);
+    const results = [2, 3].map((kiosk) => site.buy(kiosk, 1)).map((asked) => awaitResult(site, asked));
     expect(results.filter(({ ok }) => ok)).toHaveLength(1);
     expect(results.find(({ ok }) => !ok)).toMatchObject({ reason: 'sold_out' });
-    settled(site);
+    awaitConvergence(site);
   });
 
   it('S20: a request for more tickets than are left is refused and gets none', () => {
-    const site = opened(seed, { capacity: 5 });
-    ended(site, site.buy(1, 3));
-    expect(ended(site, site.buy(2, 3))).toMatchObject({ ok: false, reason: 'not_enough', remaining: 2 });
-    expect(ended(site, site.buy(3, 2))).toMatchObject({ ok: true, remaining: 0 });
+    const site = openSite(seed, { capacity: 5 });
+    awaitResult(site, site.buy(1, 3));
+    expect(awaitResult(site, site.buy(2, 3))).toMatchObject({ ok: false, reason: 'not_enough', remaining: 2 });
+    expect(awaitResult(site, site.buy(3, 2))).toMatchObject({ ok: true, remaining: 0 });
   });
 
   it('S21 and S29: a read is confirmed only by a new heartbeat round with a majority', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
-    ended(site, site.buy(leader, 1));
+    awaitResult(site, site.buy(leader, 1));
     const read = site.read(leader);
     expect(site.until(() => read.confirmed, 1_000)).toBe(true);
     site.pause(leader, 10_000);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    ended(site, site.buy(other, 1));
+    awaitResult(site, site.buy(other, 1));
     const stale = site.read(leader);
     site.run(10_000);
     // The old leader runs again. The checker has compared every confirmed read with all sales answered before it.
     expect(site.until(() => stale.confirmed, 5_000)).toBe(true);
-    settled(site);
+    awaitConvergence(site);
   });
 });

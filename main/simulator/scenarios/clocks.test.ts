@@ -1,37 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import { EPOCH_MS } from '../kiosk';
-import { ended, opened, SEEDS, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 const HOUR_MS = 60 * 60 * 1_000;
 
 /** The site's time, when clocks are wrong. */
 
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
-  const timeOf = (site: ReturnType<typeof opened>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
+  const timeOf = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);
 
   it.each([13, -13])('a kiosk that is off by %i hours neither leads nor sets the time', (hours) => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const wrong = site.leader()!;
     const salesEnd = new Date(EPOCH_MS + 5 * HOUR_MS).toISOString();
-    expect(ended(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({
+      ok: true,
+    });
     site.kiosk(wrong).clockOff = hours * HOUR_MS;
     expect(site.until(() => site.leader() !== null && site.leader() !== wrong, 10_000)).toBe(true);
-    const sold = ended(site, site.buy(wrong, 1));
+    const sold = awaitResult(site, site.buy(wrong, 1));
     expect(sold).toMatchObject({ ok: true });
-    settled(site);
+    awaitConvergence(site);
     expect(timeOf(site)).toBe(0);
   });
 
   it('sales end at the agreed time, without a sale', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     for (const kiosk of [1, 2, 3]) site.kiosk(kiosk).clockOff = kiosk === 2 ? 5 * HOUR_MS : 0;
     site.run(1_000);
     const salesEnd = new Date(EPOCH_MS + site.now + 20_000).toISOString();
-    expect(ended(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.submit(1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } }))).toMatchObject({
+      ok: true,
+    });
     site.run(10_000);
-    expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     const isClosed = (kiosk: number) => !site.kiosk(kiosk).tickets.events()[0]!.open;
     expect(site.until(() => [1, 2, 3].every(isClosed), 20_000)).toBe(true);
-    expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
+    expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { ended, grow, opened, SEEDS, settled } from './harness';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 /** Returns the leader and one follower. Only the leader hears a follower's votes. */
 function findRoles(site: Site) {
@@ -10,9 +10,9 @@ function findRoles(site: Site) {
 
 describe.each(SEEDS)('lost data, seed %i', (seed) => {
   it('S13: peers notice when a disk has lost synced records, and the kiosk does not vote', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const { leader, follower } = findRoles(site);
-    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(leader, 1));
+    for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
     // Peers save what they heard once a second.
     site.run(2_500);
     site.crash(follower);
@@ -22,16 +22,16 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
     site.wipe(follower, true);
     site.start(follower);
-    ended(site, site.buy(leader, 1));
-    expect(ended(site, site.change(leader, 'readmit', follower))).toMatchObject({ ok: true });
+    awaitResult(site, site.buy(leader, 1));
+    expect(awaitResult(site, site.change(leader, 'readmit', follower))).toMatchObject({ ok: true });
     expect(site.until(() => site.view(follower).role !== 'learner', 5_000)).toBe(true);
-    settled(site);
+    awaitConvergence(site);
   });
 
   it('S13: peers still notice it after a restart, from their journals', () => {
-    const site = opened(seed, { snapshotEvery: 1_000 });
+    const site = openSite(seed, { snapshotEvery: 1_000 });
     const { leader, follower } = findRoles(site);
-    for (let sale = 0; sale < 10; sale += 1) ended(site, site.buy(leader, 1));
+    for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
     site.run(2_500);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
     site.lose(follower, 14);
@@ -42,30 +42,30 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
   });
 
   it('S14: a wiped member is readmitted as a new incarnation and votes again; its old incarnation no longer counts', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const lost = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader && kiosk !== lost)!;
-    ended(site, site.buy(leader, 2));
+    awaitResult(site, site.buy(leader, 2));
     site.crash(lost);
     site.wipe(lost, true);
     site.start(lost);
     expect(site.until(() => site.view(lost).lostData, 5_000)).toBe(true);
     // It can't be added as another member.
-    expect(ended(site, site.change(leader, 'add', lost))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(ended(site, site.change(lost, 'readmit', lost))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.change(leader, 'add', lost))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(awaitResult(site, site.change(lost, 'readmit', lost))).toMatchObject({ ok: true });
     expect(site.until(() => site.view(leader).inForce && !site.view(lost).lostData, 10_000)).toBe(true);
     expect(site.checker.members).toHaveLength(3);
     // Its vote counts: the site sells without the other kiosk.
     site.crash(other);
-    expect(ended(site, site.buy(leader, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: true });
     site.start(other);
-    settled(site);
+    awaitConvergence(site);
   });
 
   it('a kiosk whose folder was lost never founds a site, whatever its site file says', () => {
-    const site = opened(seed);
-    ended(site, site.buy(1, 1));
+    const site = openSite(seed);
+    awaitResult(site, site.buy(1, 1));
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
     for (const kiosk of [1, 2, 3]) site.wipe(kiosk, true);
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
@@ -75,36 +75,36 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
 
   it('S12: after any failed write a kiosk sends nothing more, and the others continue to sell', () => {
     for (let moment = 0; moment < 8; moment += 1) {
-      const site = opened(seed, { snapshotEvery: 6, keptSlots: 1 });
+      const site = openSite(seed, { snapshotEvery: 6, keptSlots: 1 });
       const victim = ((seed + moment) % 3) + 1;
       const others = [1, 2, 3].filter((kiosk) => kiosk !== victim);
       for (let sale = 0; sale < 4; sale += 1) site.buy((sale % 3) + 1, 1);
       site.run(2 * moment);
       site.failDisk(victim);
-      for (let sale = 0; sale < 8; sale += 1) ended(site, site.buy(others[sale % 2]!, 1));
+      for (let sale = 0; sale < 8; sale += 1) awaitResult(site, site.buy(others[sale % 2]!, 1));
       expect(site.kiosk(victim).alive).toBe(false);
       site.start(victim);
       expect(
         site.until(() => !site.kiosk(victim).alive, 2_000),
         'a disk that keeps failing',
       ).toBe(true);
-      site.mendDisk(victim);
-      settled(site);
+      site.repairDisk(victim);
+      awaitConvergence(site);
       // Its vote counts again.
       site.crash(others[0]!);
-      expect(ended(site, site.buy(victim, 1))).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(victim, 1))).toMatchObject({ ok: true });
     }
   });
 
   it('a recovered kiosk decides alone, also with a pending change, and never links with an older generation', () => {
     for (const changing of [false, true]) {
-      const site = opened(seed, { kiosks: 4 });
-      ended(site, site.buy(1, 2));
-      settled(site);
+      const site = openSite(seed, { kiosks: 4 });
+      awaitResult(site, site.buy(1, 2));
+      awaitConvergence(site);
       if (changing) {
         site.change(3, 'add', 4);
         site.run(4 + seed);
-        settled(site);
+        awaitConvergence(site);
       }
       for (const kiosk of [1, 2, 4]) site.crash(kiosk);
       // Only this kiosk has accepted it. Recovery may call it chosen.
@@ -114,8 +114,8 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
       expect(site.view(3)).toMatchObject({ majority: false, canPropose: false });
       site.recover(3);
       expect(site.view(3)).toMatchObject({ generation: 2, members: [{ kiosk: 3 }] });
-      expect(ended(site, open)).toMatchObject({ ok: true });
-      expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: true });
+      expect(awaitResult(site, open)).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
       site.start(1);
       const old = site.buy(1, 1);
       site.run(3_000);
@@ -129,10 +129,10 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
         site.wipe(kiosk, true);
         site.start(kiosk);
       }
-      grow(site, 3, [1, 2]);
-      expect(ended(site, site.buy(2, 1))).toMatchObject({ ok: true });
+      addKiosks(site, 3, [1, 2]);
+      expect(awaitResult(site, site.buy(2, 1))).toMatchObject({ ok: true });
       site.crash(3);
-      expect(ended(site, site.buy(1, 1))).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(1, 1))).toMatchObject({ ok: true });
       expect(site.view(2).generation).toBe(2);
     }
   });

@@ -1,11 +1,11 @@
 import type { EngineRules } from '../../engine';
 import { HASH_INTERVAL } from '../../paxos';
-import { ended, opened } from './harness';
+import { awaitResult, openSite } from './harness';
 
 /** The two members of a site find that their states differ. Neither has a majority. Then a customer comes to kiosk 1, which has a reserve. */
 export function sellDuringDispute(seed: number, rules: Partial<EngineRules> = {}) {
-  const site = opened(seed, { initialMembers: 2, keep: 10, rules });
-  while (site.checker.length <= HASH_INTERVAL) ended(site, site.buy(1));
+  const site = openSite(seed, { initialMembers: 2, keep: 10, rules });
+  while (site.checker.length <= HASH_INTERVAL) awaitResult(site, site.buy(1));
   site.diverged = 2;
   site.run(3_000);
   const sale = site.buy(1);

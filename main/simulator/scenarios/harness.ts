@@ -1,19 +1,19 @@
 import { expect } from 'vitest';
-import type { Asked } from '../site';
+import type { ClientRequest } from '../site';
 import { Site, type SiteOptions } from '../site';
 
 /** Every scenario runs with several seeds, which change the delays. */
 export const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 
 /** A bootstrapped site with a leader. */
-export function opened(seed: number, options: Partial<SiteOptions> = {}): Site {
+export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site {
   const site = new Site({ seed, initialMembers: 3, ...options });
   site.awaitLeader();
   return site;
 }
 
 /** Waits for the final answer and returns it. */
-export function ended(site: Site, asked: Asked, withinMs = 10_000) {
+export function awaitResult(site: Site, asked: ClientRequest, withinMs = 10_000) {
   expect(
     site.until(() => asked.result !== null, withinMs),
     `${asked.command.requestId} has no answer within ${withinMs} ms`,
@@ -21,7 +21,7 @@ export function ended(site: Site, asked: Asked, withinMs = 10_000) {
   return asked.result!;
 }
 
-export function settled(site: Site, withinMs = 10_000): void {
+export function awaitConvergence(site: Site, withinMs = 10_000): void {
   expect(
     site.until(() => site.converged(), withinMs),
     'the kiosks have not converged',
@@ -29,9 +29,9 @@ export function settled(site: Site, withinMs = 10_000): void {
 }
 
 /** Adds kiosks one after another, and waits until each is a member. */
-export function grow(site: Site, at: number, kiosks: readonly number[]): void {
+export function addKiosks(site: Site, at: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
-    expect(ended(site, site.change(at, 'add', kiosk))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.change(at, 'add', kiosk))).toMatchObject({ ok: true });
     expect(site.until(() => site.view(at).inForce && site.view(at).members.some((member) => member.kiosk === kiosk), 10_000)).toBe(true);
   }
 }

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { checkIdle } from '../idle';
 import { createEvent } from '../reserveRun';
 import type { Site } from '../site';
-import { ended, opened } from './harness';
+import { awaitResult, openSite } from './harness';
 
 const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
 
 function season(initialMembers: number, events: number, capacity: number, keep: number): Site {
-  const site = opened(1, { initialMembers, capacity, keep });
+  const site = openSite(1, { initialMembers, capacity, keep });
   checkIdle(site);
   for (let index = 1; index < events; index += 1) createEvent(site, 1, `event${index}`, capacity, keep);
   checkIdle(site);
@@ -31,7 +31,7 @@ describe('an idle site writes nothing', () => {
   });
 
   it.each(['small', 'large'] as const)('even if every reserve is judged too %s', (size) => {
-    const site = opened(1, { keep: 10, variant: { spoil: (tickets) => Object.assign(tickets.reserves, { sizeOf: () => size }) } });
+    const site = openSite(1, { keep: 10, variant: { corrupt: (tickets) => Object.assign(tickets.reserves, { sizeOf: () => size }) } });
     checkIdle(site);
     createEvent(site, 1, 'second', 100, 10);
     checkIdle(site);
@@ -41,14 +41,14 @@ describe('an idle site writes nothing', () => {
   it('for longer than a recall lasts, while a kiosk is away', () => {
     const site = season(3, 3, 100, 10);
     site.crash(3);
-    expect(ended(site, site.buy(1, 95))).toMatchObject({ reason: 'not_enough' });
+    expect(awaitResult(site, site.buy(1, 95))).toMatchObject({ reason: 'not_enough' });
     checkIdle(site, 70_000);
   });
 
   it('when no side has a majority, and a sale is not reported', () => {
     const site = season(4, 3, 100, 10);
     site.split([1, 2], [3, 4]);
-    expect(ended(site, site.buy(1))).toMatchObject({ unreported: true });
+    expect(awaitResult(site, site.buy(1))).toMatchObject({ unreported: true });
     checkIdle(site, 20_000);
   });
 
@@ -63,7 +63,7 @@ describe('an idle site writes nothing', () => {
 it('a sale does not make the kiosks renew full reserves', () => {
   const site = season(3, 12, 900, 100);
   const before = site.checker.reserves.commands.length;
-  for (let sale = 0; sale < 20; sale += 1) ended(site, site.buy(1, 10));
+  for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy(1, 10));
   checkIdle(site);
   expect(site.checker.reserves.commands).toHaveLength(before);
 });

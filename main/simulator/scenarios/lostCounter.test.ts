@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { ended } from './harness';
+import { awaitResult } from './harness';
 import { loseCounter } from './lostCounter';
 
 const escrow = (site: Site) => site.kiosk(3).engine!.escrow;
 
 function writeOff(site: Site, upTo: number): void {
-  ended(site, site.submit(3, { op: 'write-off', reserve: escrow(site).lostReserve!.id, soldUpTo: [{ event: 'demo', upTo }] }));
+  awaitResult(site, site.submit(3, { op: 'write-off', reserve: escrow(site).lostReserve!.id, soldUpTo: [{ event: 'demo', upTo }] }));
   site.run(5_000);
 }
 
@@ -18,7 +18,7 @@ describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) =
     site.crash(3);
     site.isolate(3, true);
     site.start(3);
-    expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: true, unreported: true });
+    expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true, unreported: true });
   });
 
   it('never frees a number whose sale it has forgotten, and stays idle', () => {

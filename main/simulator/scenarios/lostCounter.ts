@@ -1,5 +1,5 @@
 import type { Site, SiteOptions } from '../site';
-import { ended, opened } from './harness';
+import { awaitResult, openSite } from './harness';
 
 /**
  * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket.
@@ -8,10 +8,10 @@ import { ended, opened } from './harness';
  * @returns the site, and the highest number that was sold offline
  */
 export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Partial<SiteOptions> = {}): { site: Site; highest: number } {
-  const site = opened(seed, { keep: 10, capacity: 100, ...options });
+  const site = openSite(seed, { keep: 10, capacity: 100, ...options });
   const kiosk = site.kiosk(3);
   const sell = () => {
-    const result = ended(site, site.buy(3, 1));
+    const result = awaitResult(site, site.buy(3, 1));
     if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
     return { sale: result.sale, number: result.items[0]!.tickets[0]! };
   };
@@ -20,7 +20,7 @@ export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Par
   site.run(3_000);
   const first = sell();
   const oldLength = kiosk.disk.ledger.length;
-  ended(site, site.print(3, first.sale, [first.number]));
+  awaitResult(site, site.print(3, first.sale, [first.number]));
   const highest = sell().number;
 
   site.crash(3);
@@ -31,7 +31,7 @@ export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Par
 
   site.crash(2);
   site.heal();
-  ended(site, third);
+  awaitResult(site, third);
   site.run(5_000);
   return { site, highest };
 }

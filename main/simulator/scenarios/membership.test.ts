@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Asked, Site } from '../site';
-import { ended, grow, opened, SEEDS, settled } from './harness';
+import { type ClientRequest, Site } from '../site';
+import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
   it('S14: nobody votes before all initial members have signed the same list', () => {
@@ -10,12 +10,12 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     expect(site.checker.length).toBe(0);
     expect(site.view(1)).toMatchObject({ role: 'founding', canPropose: false, bootstrap: { kind: 'founding', awaited: [3] } });
     site.start(3);
-    ended(site, site.buy(1, 1));
-    settled(site);
+    awaitResult(site, site.buy(1, 1));
+    awaitConvergence(site);
   });
 
   it('S14: initial members with different site files do not bootstrap the site, and say why', () => {
-    const site = new Site({ seed, initialMembers: 3, odd: { kiosk: 2, capacity: 7 } });
+    const site = new Site({ seed, initialMembers: 3, mismatched: { kiosk: 2, capacity: 7 } });
     site.run(5_000);
     expect(site.checker.length).toBe(0);
     expect(site.view(1).bootstrap).toMatchObject({ kind: 'disagreement', said: { code: 'founder_with_other_events', values: [2] } });
@@ -39,9 +39,9 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
   });
 
   it('S14: a wiped member does not vote, founds no second log, and returns as a learner', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     site.isolate(3);
-    ended(site, site.buy(1, 4));
+    awaitResult(site, site.buy(1, 4));
     site.crash(2);
     site.crash(1);
     site.wipe(2);
@@ -53,8 +53,8 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     expect(stranded.result).toBeNull();
     expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
     site.start(1);
-    expect(ended(site, stranded)).toMatchObject({ ok: true });
-    settled(site);
+    expect(awaitResult(site, stranded)).toMatchObject({ ok: true });
+    awaitConvergence(site);
     expect(site.view(2).role).toBe('learner');
     expect(site.sold(2)).toBe(5);
   });
@@ -62,56 +62,56 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
 
 describe.each(SEEDS)('members, seed %i', (seed) => {
   it('S32: a site grows from one to three to five kiosks and shrinks to one, and sells all the time', () => {
-    const site = opened(seed, { initialMembers: 1, kiosks: 5 });
-    ended(site, site.buy(1, 1));
-    grow(site, 1, [2, 3, 4, 5]);
-    ended(site, site.buy(4, 1));
+    const site = openSite(seed, { initialMembers: 1, kiosks: 5 });
+    awaitResult(site, site.buy(1, 1));
+    addKiosks(site, 1, [2, 3, 4, 5]);
+    awaitResult(site, site.buy(4, 1));
     for (const kiosk of [1, 2, 4]) {
-      expect(ended(site, site.change(3, 'remove', kiosk))).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.change(3, 'remove', kiosk))).toMatchObject({ ok: true });
       expect(site.until(() => site.view(3).inForce && site.view(3).canPropose, 10_000)).toBe(true);
-      ended(site, site.buy(3, 1));
+      awaitResult(site, site.buy(3, 1));
     }
-    expect(ended(site, site.change(3, 'remove', 5))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.change(3, 'remove', 5))).toMatchObject({ ok: true });
     expect(site.until(() => site.view(3).inForce, 10_000)).toBe(true);
     for (const kiosk of [1, 2, 4, 5]) site.crash(kiosk);
     site.crash(3);
     site.start(3);
-    expect(ended(site, site.buy(3, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
     expect(site.sold(3)).toBe(6);
-    expect(ended(site, site.change(3, 'remove', 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(awaitResult(site, site.change(3, 'remove', 3))).toMatchObject({ ok: false, reason: 'not_allowed' });
   });
 
   it('S33: a new kiosk that does not answer never delays sales, and becomes a member once it does', () => {
-    const site = opened(seed, { kiosks: 4 });
+    const site = openSite(seed, { kiosks: 4 });
     site.crash(4);
     site.run(1_000);
     const added = site.change(2, 'add', 4);
-    for (let sale = 0; sale < 20; sale += 1) ended(site, site.buy((sale % 3) + 1, 1), 2_000);
+    for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy((sale % 3) + 1, 1), 2_000);
     expect(added.result).toBeNull();
     site.start(4);
-    expect(ended(site, added)).toMatchObject({ ok: true });
+    expect(awaitResult(site, added)).toMatchObject({ ok: true });
   });
 
   it('S33: a new kiosk that crashes at any moment never delays sales', () => {
     for (let moment = 0; moment < 10; moment += 1) {
-      const site = opened(seed, { kiosks: 4, snapshotEvery: 10, keptSlots: 2 });
+      const site = openSite(seed, { kiosks: 4, snapshotEvery: 10, keptSlots: 2 });
       site.isolate(4);
-      for (let sale = 0; sale < 30; sale += 1) ended(site, site.buy(1, 1));
+      for (let sale = 0; sale < 30; sale += 1) awaitResult(site, site.buy(1, 1));
       site.heal();
       const added = site.change(2, 'add', 4);
       site.run(3 + 9 * moment);
       site.crash(4);
-      for (let sale = 0; sale < 5; sale += 1) expect(ended(site, site.buy((sale % 3) + 1, 1), 1_500)).toMatchObject({ ok: true });
+      for (let sale = 0; sale < 5; sale += 1) expect(awaitResult(site, site.buy((sale % 3) + 1, 1), 1_500)).toMatchObject({ ok: true });
       site.start(4);
-      expect(ended(site, added)).toMatchObject({ ok: true });
-      settled(site);
+      expect(awaitResult(site, added)).toMatchObject({ ok: true });
+      awaitConvergence(site);
     }
   });
 
   it('S32: a site grows from one to three to five and shrinks to three under load, and nothing is lost', () => {
-    const site = opened(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
-    const sales: Asked[] = [];
-    const under = (change: Asked) => {
+    const site = openSite(seed, { initialMembers: 1, kiosks: 5, capacity: 100_000, snapshotEvery: 40, keptSlots: 5 });
+    const sales: ClientRequest[] = [];
+    const under = (change: ClientRequest) => {
       const selling = () => sales.push(site.buy(((sales.length * 7) % 3) + 3, 1));
       expect(
         site.until(() => {
@@ -121,26 +121,26 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
       ).toBe(true);
       expect(change.result).toMatchObject({ ok: true });
     };
-    ended(site, site.buy(1, 1));
+    awaitResult(site, site.buy(1, 1));
     for (const kiosk of [2, 3, 4, 5]) under(site.change(1, 'add', kiosk));
     for (const kiosk of [1, 2]) under(site.change(4, 'remove', kiosk));
     for (const kiosk of [1, 2]) site.crash(kiosk);
-    for (const sale of sales) expect(ended(site, sale)).toMatchObject({ ok: true });
-    settled(site);
+    for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
+    awaitConvergence(site);
     expect(site.view(4).members.map(({ kiosk }) => kiosk)).toEqual([3, 4, 5]);
     expect(site.sold(5)).toBe(sales.length + 1);
     site.crash(3);
-    expect(ended(site, site.buy(5, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(5, 1))).toMatchObject({ ok: true });
   });
 
   it('S31: a kiosk removed while it was away disturbs nobody, and learns that it was removed', () => {
-    const site = opened(seed, { kiosks: 4 });
-    grow(site, 1, [4]);
+    const site = openSite(seed, { kiosks: 4 });
+    addKiosks(site, 1, [4]);
     const leader = site.leader()!;
     const away = [1, 2, 3, 4].find((kiosk) => kiosk !== leader)!;
     const at = [1, 2, 3, 4].find((kiosk) => kiosk !== leader && kiosk !== away)!;
     site.crash(away);
-    ended(site, site.change(at, 'remove', away));
+    awaitResult(site, site.change(at, 'remove', away));
     expect(site.until(() => site.view(at).inForce, 10_000)).toBe(true);
     site.start(away);
     expect(site.until(() => site.view(away).role === 'removed', 5_000)).toBe(true);
@@ -148,21 +148,21 @@ describe.each(SEEDS)('members, seed %i', (seed) => {
   });
 
   it('a repeated or impossible change is answered', () => {
-    const site = opened(seed, { kiosks: 4 });
-    expect(ended(site, site.change(1, 'add', 2))).toMatchObject({ ok: true });
-    expect(ended(site, site.change(1, 'remove', 4))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
+    const site = openSite(seed, { kiosks: 4 });
+    expect(awaitResult(site, site.change(1, 'add', 2))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.change(1, 'remove', 4))).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
   });
 
   it('S18: a repeated change whose id was refused changes nothing', () => {
-    const site = opened(seed, { kiosks: 4 });
-    const refused = ended(site, site.change(1, 'remove', 4, 'once'));
+    const site = openSite(seed, { kiosks: 4 });
+    const refused = awaitResult(site, site.change(1, 'remove', 4, 'once'));
     expect(refused).toMatchObject({ ok: false, reason: 'unknown_kiosk' });
-    grow(site, 1, [4]);
-    settled(site);
-    expect(ended(site, site.change(2, 'remove', 4, 'once'))).toEqual(refused);
-    ended(site, site.buy(1, 1, 'bought'));
-    ended(site, site.change(3, 'remove', 4, 'bought'));
-    settled(site);
+    addKiosks(site, 1, [4]);
+    awaitConvergence(site);
+    expect(awaitResult(site, site.change(2, 'remove', 4, 'once'))).toEqual(refused);
+    awaitResult(site, site.buy(1, 1, 'bought'));
+    awaitResult(site, site.change(3, 'remove', 4, 'bought'));
+    awaitConvergence(site);
     expect(site.checker.members).toHaveLength(4);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ended, opened, SEEDS, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 /** Everything that a box office does besides selling, with faults. The checker follows every step. */
 
@@ -7,61 +7,66 @@ const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 
 describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('admits one person with a ticket that two doors scan at once, also if the leader dies meanwhile', () => {
-    const site = opened(seed);
-    const sold = ended(site, site.buy(1, 1));
+    const site = openSite(seed);
+    const sold = awaitResult(site, site.buy(1, 1));
     const sale = sold.ok && sold.op === 'buy' ? sold.sale : '';
-    settled(site);
+    awaitConvergence(site);
     const leader = site.leader()!;
     const others = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     const scans = others.map((kiosk) => site.submit(kiosk, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' }));
     site.run(4);
     site.crash(leader);
-    const results = scans.map((scan) => ended(site, scan));
+    const results = scans.map((scan) => awaitResult(site, scan));
     expect(results.filter(({ ok }) => ok)).toHaveLength(1);
     expect(results.find(({ ok }) => !ok)).toMatchObject({ reason: 'already_used', first: { slot: expect.any(Number) } });
     site.start(leader);
-    settled(site);
-    expect(ended(site, site.submit(leader, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' }))).toMatchObject({
+    awaitConvergence(site);
+    expect(
+      awaitResult(site, site.submit(leader, { op: 'admit', action: 'in', sale, event: 'demo', number: 1, gate: 'demo' })),
+    ).toMatchObject({
       reason: 'already_used',
     });
   });
 
   it('either counts a sale in the Z report or refuses it', () => {
-    const site = opened(seed);
-    expect(ended(site, site.submit(1, { op: 'shift', action: { kind: 'open', float: 1_000 } }))).toMatchObject({ ok: true, shift: 1 });
+    const site = openSite(seed);
+    expect(awaitResult(site, site.submit(1, { op: 'shift', action: { kind: 'open', float: 1_000 } }))).toMatchObject({
+      ok: true,
+      shift: 1,
+    });
     const items = [{ event: 'demo', category: 'adult', n: 2 }];
     const sales = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
     const closing = site.submit(2, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     const late = [1, 2, 3].map((kiosk) => site.submit(kiosk, { op: 'buy', items, payment: { kind: 'cash' }, shift: 1 }));
-    const results = [...sales, ...late].map((asked) => ended(site, asked));
+    const results = [...sales, ...late].map((asked) => awaitResult(site, asked));
     const counted = results.filter(({ ok }) => ok).length;
     for (const result of results) if (!result.ok) expect(result.reason).toBe('no_shift');
-    expect(ended(site, closing)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + counted * 2_405 } });
-    settled(site);
+    expect(awaitResult(site, closing)).toMatchObject({ ok: true, closed: { z: 1, expected: 1_000 + counted * 2_405 } });
+    awaitConvergence(site);
     expect(site.sold(1)).toBe(2 * counted);
   });
 
   it('is complete in the snapshot for a kiosk that was away', () => {
-    const site = opened(seed, { snapshotEvery: 5, keptSlots: 2 });
+    const site = openSite(seed, { snapshotEvery: 5, keptSlots: 2 });
     const leader = site.leader()!;
     const away = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
     site.isolate(away);
     const clerk = { target: 'ann', name: 'Ann', permissions: ['clerks' as const], pin: PIN };
-    expect(ended(site, site.submit(leader, { op: 'clerk', action: { kind: 'add', ...clerk } }))).toMatchObject({ ok: true });
-    ended(site, site.submit(leader, { op: 'shift', action: { kind: 'open', float: 500 } }));
-    ended(site, site.submit(leader, { op: 'event', action: { kind: 'change', event: 'demo', capacity: 50 } }));
-    for (let round = 0; round < 20; round += 1) ended(site, site.buy(leader, 1));
-    expect(ended(site, site.submit(leader, { op: 'shift', action: { kind: 'close', shift: 1, counted: 500 } }))).toMatchObject({
+    expect(awaitResult(site, site.submit(leader, { op: 'clerk', action: { kind: 'add', ...clerk } }))).toMatchObject({ ok: true });
+    awaitResult(site, site.submit(leader, { op: 'shift', action: { kind: 'open', float: 500 } }));
+    awaitResult(site, site.submit(leader, { op: 'event', action: { kind: 'change', event: 'demo', capacity: 50 } }));
+    for (let round = 0; round < 20; round += 1) awaitResult(site, site.buy(leader, 1));
+    expect(awaitResult(site, site.submit(leader, { op: 'shift', action: { kind: 'close', shift: 1, counted: 500 } }))).toMatchObject({
       closed: { z: 1 },
     });
     site.heal();
-    settled(site);
+    awaitConvergence(site);
     const { tickets } = site.kiosk(away);
     expect(tickets.clerks.all()).toMatchObject([{ id: 'ann', active: true }]);
     expect(tickets.shifts.view(1)).toMatchObject({ closed: { z: 1 } });
     expect(tickets.events()[0]).toMatchObject({ capacity: 50, sold: 20 });
-    expect(ended(site, site.submit(away, { op: 'event', action: { kind: 'close', event: 'demo' } }))).toMatchObject({ ok: true });
-    expect(ended(site, site.buy(leader, 1))).toMatchObject({ ok: false, reason: 'closed' });
-    settled(site);
+    expect(awaitResult(site, site.submit(away, { op: 'event', action: { kind: 'close', event: 'demo' } }))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: false, reason: 'closed' });
+    awaitConvergence(site);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
-import { ended, opened, SEEDS } from './harness';
+import { awaitResult, openSite, SEEDS } from './harness';
 
 /** Number of messages in ten seconds. */
 function traffic(site: Site): number {
@@ -11,16 +11,16 @@ function traffic(site: Site): number {
 }
 
 function quiet(seed: number): Site {
-  const site = opened(seed);
-  ended(site, site.buy(1));
+  const site = openSite(seed);
+  awaitResult(site, site.buy(1));
   site.run(75_000);
   return site;
 }
 
 describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed) => {
   it('sends a fifth of its messages, keeps its leader, and sells at once', () => {
-    const site = opened(seed);
-    ended(site, site.buy(1));
+    const site = openSite(seed);
+    awaitResult(site, site.buy(1));
     site.run(1_000);
     const busy = traffic(site);
     const leader = site.leader()!;
@@ -28,7 +28,7 @@ describe.each(SEEDS)('a site that nobody has used for a minute, seed %i', (seed)
     site.run(65_000);
     expect(traffic(site)).toBeLessThan(busy / 4);
     for (const kiosk of [1, 2, 3]) {
-      expect(ended(site, site.buy(kiosk), 60)).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(kiosk), 60)).toMatchObject({ ok: true });
       site.run(70_000);
     }
     expect([site.leader(), site.view(leader).ballot]).toEqual([leader, ballot]);

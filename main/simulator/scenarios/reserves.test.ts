@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CALM } from '../faults';
 import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
-import { ended, opened, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite } from './harness';
 
 const reserves = (site: Site, at = 1) => site.kiosk(at).tickets.reserves;
 const own = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
@@ -13,7 +13,7 @@ function becomes(site: Site, condition: () => boolean): void {
 
 /** Three kiosks with ten of a hundred tickets each. */
 function lent(seed: number, options: Partial<SiteOptions> = {}): Site {
-  const site = opened(seed, { keep: 10, capacity: 100, ...options });
+  const site = openSite(seed, { keep: 10, capacity: 100, ...options });
   becomes(site, () => reserves(site).open.length === 3 && site.converged());
   return site;
 }
@@ -29,21 +29,21 @@ function reconnect(site: Site, id: number): void {
 }
 
 function sell(site: Site, id: number, n = 1, requestId?: string) {
-  const result = ended(site, site.buy(id, n, requestId));
+  const result = awaitResult(site, site.buy(id, n, requestId));
   if (!result.ok || result.op !== 'buy') throw new Error(JSON.stringify(result));
   return { ...result, tickets: result.items[0]!.tickets };
 }
 
 describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   it('are off by default', () => {
-    const site = opened(seed, { keep: 0 });
+    const site = openSite(seed, { keep: 0 });
     site.run(5_000);
     expect(site.checker.reserves.commands).toEqual([]);
     expect(site.kiosk(1).disk.ledger).toEqual([]);
   });
 
   it('do not begin while a member does not understand them', () => {
-    const site = opened(seed, { keep: 10, supports: new Map([[3, 1]]) });
+    const site = openSite(seed, { keep: 10, supports: new Map([[3, 1]]) });
     site.run(5_000);
     expect(site.kiosk(1).tickets.events()[0]).not.toHaveProperty('keep');
   });
@@ -86,7 +86,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const again = site.buy(3, 2, 'x');
     sell(site, 3);
     reconnect(site, 3);
-    expect(ended(site, again)).toMatchObject({ sale });
+    expect(awaitResult(site, again)).toMatchObject({ sale });
     expect(site.sold(1)).toBe(3);
   });
 
@@ -95,7 +95,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     cutOff(site, 3);
     for (const id of [3, 1]) sell(site, id, 1, 'x');
     reconnect(site, 3);
-    expect(ended(site, site.cancel(3, 'x'))).toMatchObject({ said: { code: 'sold_alone' } });
+    expect(awaitResult(site, site.cancel(3, 'x'))).toMatchObject({ said: { code: 'sold_alone' } });
   });
 
   it('stop a kiosk that has lost its ledger and its counter', () => {
@@ -124,8 +124,8 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const site = lent(seed);
     const leader = site.leader()!;
     site.slowDisk((leader % 3) + 1, 100_000);
-    expect(ended(site, site.buy(leader, 95), 12_000)).toMatchObject({ remaining: 90 });
-    expect(ended(site, site.buy(leader, 95), 1_200)).toMatchObject({ remaining: 90 });
+    expect(awaitResult(site, site.buy(leader, 95), 12_000)).toMatchObject({ remaining: 90 });
+    expect(awaitResult(site, site.buy(leader, 95), 1_200)).toMatchObject({ remaining: 90 });
   });
 
   it('sell no request that is being cancelled, and cancel none that they have sold', () => {
@@ -134,19 +134,19 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     site.cancel(3, 'x');
     const cancelled = site.buy(3, 1, 'x');
     sell(site, 3, 1, 'y');
-    expect(ended(site, site.cancel(3, 'y'))).toMatchObject({ ok: false, said: { code: 'sold_alone' } });
+    expect(awaitResult(site, site.cancel(3, 'y'))).toMatchObject({ ok: false, said: { code: 'sold_alone' } });
     reconnect(site, 3);
     expect(cancelled.result).toMatchObject({ reason: 'cancelled' });
   });
 
   it('are reported before their shift is closed at the same kiosk', () => {
     const site = lent(seed);
-    ended(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 0 } }));
+    awaitResult(site, site.submit(3, { op: 'shift', action: { kind: 'open', float: 0 } }));
     cutOff(site, 3);
-    ended(site, site.submit(3, { op: 'buy', items: [{ event: 'demo', category: 'adult', n: 1 }], shift: 1 }));
+    awaitResult(site, site.submit(3, { op: 'buy', items: [{ event: 'demo', category: 'adult', n: 1 }], shift: 1 }));
     const close = site.submit(3, { op: 'shift', action: { kind: 'close', shift: 1, counted: 1_205 } });
     site.heal();
-    expect(ended(site, close)).toMatchObject({ closed: { difference: 0 } });
+    expect(awaitResult(site, close)).toMatchObject({ closed: { difference: 0 } });
   });
 
   it("keep the site's time at a kiosk whose clock is wrong", () => {
@@ -160,7 +160,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
 
   it('come back for a buy that needs them, also where that takes more than a second', () => {
     const near = lent(seed);
-    expect(ended(near, near.buy(2, 100), 150)).toMatchObject({ ok: true });
+    expect(awaitResult(near, near.buy(2, 100), 150)).toMatchObject({ ok: true });
     const far = lent(seed);
     far.faults = { ...CALM, delayMin: 300, delayMax: 350 };
     far.run(20_000);
@@ -171,7 +171,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     const site = lent(seed);
     cutOff(site, 3);
     sell(site, 1, 90);
-    expect(ended(site, site.buy(2), 1_200)).toMatchObject({
+    expect(awaitResult(site, site.buy(2), 1_200)).toMatchObject({
       reason: 'sold_out',
       message: 'Demo is sold out; kiosk 3 holds 10 and is cut off',
     });
@@ -181,7 +181,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   });
 
   it('let both kiosks of a minority sell while they still reach each other', () => {
-    const site = opened(seed, { initialMembers: 5, keep: 10 });
+    const site = openSite(seed, { initialMembers: 5, keep: 10 });
     becomes(site, () => reserves(site).open.length === 5 && site.converged());
     site.split([1, 2], [3, 4, 5]);
     expect([1, 2, 3].map((id) => sell(site, id, 10).unreported)).toEqual([true, true, undefined]);
@@ -212,7 +212,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
   it.each([true, false])('come back before their kiosk is removed if it is linked: %s', (linked) => {
     const site = lent(seed);
     if (!linked) cutOff(site, 3);
-    expect(ended(site, site.change(1, 'remove', 3))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.change(1, 'remove', 3))).toMatchObject({ ok: true });
     expect(reserves(site).open.some(({ kiosk }) => kiosk === 3)).toBe(!linked);
   });
 
@@ -221,7 +221,7 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     site.crash(3);
     site.revoked.add(3);
     becomes(site, () => reserves(site).open.length === 2);
-    settled(site);
+    awaitConvergence(site);
     expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
   });
 });

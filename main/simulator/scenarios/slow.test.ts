@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CALM } from '../faults';
 import { Site } from '../site';
-import { ended, opened, SEEDS } from './harness';
+import { awaitResult, openSite, SEEDS } from './harness';
 
 /** One-way delays in ms: a quiet network, busy Wi-Fi, LTE, and worse. Each message draws its own. */
 const NETWORKS = [
@@ -17,7 +17,7 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
     const trip = 2 * delayMax;
     const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
     site.awaitLeader(10 * trip + 2_000);
-    for (const kiosk of [1, 2, 3]) expect(ended(site, site.buy(kiosk), 4 * trip + 500)).toMatchObject({ ok: true });
+    for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * trip + 500)).toMatchObject({ ok: true });
     // Two may have campaigned at the same time. From now on nobody does.
     site.run(5 * trip);
     const leader = site.awaitLeader(10 * trip);
@@ -26,13 +26,13 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
     expect([site.leader(), site.view(leader).ballot]).toEqual([leader, ballot]);
     site.crash(leader);
     const [other] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
-    expect(ended(site, site.buy(other!), 10 * trip + 2_000)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(other!), 10 * trip + 2_000)).toMatchObject({ ok: true });
   });
 });
 
 describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
   it('do not count as slow: a leader that dies soon afterwards is replaced as fast as usual', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     for (let round = 0; round < 5; round += 1) {
       site.stall(site.awaitLeader(), 2_600);
       site.run(3_500);
@@ -40,13 +40,13 @@ describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
     const leader = site.awaitLeader();
     site.isolate(leader);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    expect(ended(site, site.buy(other), 600)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(other), 600)).toMatchObject({ ok: true });
   });
 });
 
 describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) => {
   it('catches up from the log or a snapshot while the others sell, also if its vote is needed', () => {
-    const site = opened(seed, { capacity: 100_000, snapshotEvery: 1_000, keptSlots: 100 });
+    const site = openSite(seed, { capacity: 100_000, snapshotEvery: 1_000, keptSlots: 100 });
     site.crash(3);
     for (let sale = 0; sale < 2_500; sale += 1) {
       site.buy(1 + (sale % 2));
@@ -56,9 +56,9 @@ describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) =>
     site.faults = { ...CALM, delayMin: 140, delayMax: 160, bandwidth: 125 };
     site.run(3_000);
     site.start(3);
-    for (let sale = 0; sale < 10; sale += 1) expect(ended(site, site.buy(1), 3_000)).toMatchObject({ ok: true });
+    for (let sale = 0; sale < 10; sale += 1) expect(awaitResult(site, site.buy(1), 3_000)).toMatchObject({ ok: true });
     site.crash(2);
-    expect(ended(site, site.buy(1), 60_000)).toMatchObject({ ok: true });
-    expect(ended(site, site.buy(3), 60_000)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(1), 60_000)).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(3), 60_000)).toMatchObject({ ok: true });
   });
 });

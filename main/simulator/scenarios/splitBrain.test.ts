@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { sellDuringDispute } from './dispute';
-import { ended, opened, SEEDS, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   it('stops offline sales during a dispute, and after a restart without a network', () => {
@@ -16,13 +16,13 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
   });
 
   it('holds back an old majority that returns after a recovery', () => {
-    const site = opened(seed);
-    ended(site, site.buy(3));
-    settled(site);
+    const site = openSite(seed);
+    awaitResult(site, site.buy(3));
+    awaitConvergence(site);
     for (const kiosk of [1, 2]) site.crash(kiosk);
     site.run(3_000);
     site.recover(3);
-    ended(site, site.buy(3));
+    awaitResult(site, site.buy(3));
     for (const kiosk of [1, 2]) site.start(kiosk);
     // Until they have heard from kiosk 3, the two can't know of the recovery.
     site.run(1_000);
@@ -31,6 +31,6 @@ describe.each(SEEDS.slice(0, 3))('the split-brain guard, seed %i', (seed) => {
     site.run(20_000);
     expect(old).toMatchObject({ result: null, failure: 'no_majority' });
     expect([1, 2, 3].map((kiosk) => site.kiosk(kiosk).engine!.problem?.code)).toEqual(['older_generation', 'older_generation', undefined]);
-    expect(ended(site, site.buy(3))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(3))).toMatchObject({ ok: true });
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CALM } from '../faults';
-import { type Asked, Site } from '../site';
-import { ended, opened, SEEDS, settled } from './harness';
+import { type ClientRequest, Site } from '../site';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 /** All ways to divide n kiosks into two groups. */
 function splits(n: number): { left: number[]; right: number[] }[] {
@@ -12,7 +12,7 @@ function splits(n: number): { left: number[]; right: number[] }[] {
   });
 }
 
-function minority(site: Site, group: readonly number[], sold: readonly Asked[]): void {
+function minority(site: Site, group: readonly number[], sold: readonly ClientRequest[]): void {
   // Requests at a minority get no answer during the split.
   for (const asked of sold) if (group.includes(asked.command.kiosk)) expect(asked.result).toBeNull();
   for (const kiosk of group) expect(site.view(kiosk).canPropose).toBe(false);
@@ -23,7 +23,7 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
 
   it('in both directions: a majority sells, a minority does not, and nothing is lost when it heals', () => {
     for (const [index, { left, right }] of splits(n).entries()) {
-      const site = opened(index + 1, { initialMembers: n });
+      const site = openSite(index + 1, { initialMembers: n });
       site.split(left, right, index % 2 === 0);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
@@ -33,15 +33,15 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       site.run(1_500);
       minority(site, few, asked);
       site.heal();
-      for (const sale of asked) ended(site, sale);
-      settled(site);
+      for (const sale of asked) awaitResult(site, sale);
+      awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }
   });
 
   it('in one direction: a majority sells, nothing is sold twice, and every request is sold once it heals', () => {
     for (const [index, { left, right }] of splits(n).entries()) {
-      const site = opened(index + 1, { initialMembers: n });
+      const site = openSite(index + 1, { initialMembers: n });
       for (const from of left) for (const to of right) site.cutOneWay(from, to);
       site.run(1_000);
       const asked = [...left, ...right].map((kiosk) => site.buy(kiosk, 1));
@@ -50,8 +50,8 @@ describe.each([3, 5])('S25: every split of %i', (n) => {
       for (const sale of asked) if (many.includes(sale.command.kiosk)) expect(sale.result).toMatchObject({ ok: true });
       site.run(1_500);
       site.heal();
-      for (const sale of asked) ended(site, sale);
-      settled(site);
+      for (const sale of asked) awaitResult(site, sale);
+      awaitConvergence(site);
       expect(site.sold(1)).toBe(n);
     }
   });
@@ -66,7 +66,7 @@ describe('S24: a duel', () => {
       const site = new Site({
         seed,
         initialMembers: n,
-        faults: { ...CALM, loss: 0.05, doubling: 0.05, delayMin: 0, delayMax: 30, syncMin: 0, syncMax: 10 },
+        faults: { ...CALM, loss: 0.05, duplication: 0.05, delayMin: 0, delayMax: 30, syncMin: 0, syncMax: 10 },
       });
       const leader = site.awaitLeader(6_000);
       site.crash(leader);
@@ -80,7 +80,7 @@ describe('S24: a duel', () => {
 
 describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
   it('S26: the only one of five that reaches all others takes over from a leader without a majority', () => {
-    const site = opened(seed, { initialMembers: 5 });
+    const site = openSite(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     for (const a of rest) {
@@ -88,38 +88,38 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
       for (const b of rest) if (a < b) site.cut(a, b);
     }
     expect(site.until(() => site.view(hub).role === 'leader', 6_000)).toBe(true);
-    for (const kiosk of [hub, leader, ...rest]) expect(ended(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
+    for (const kiosk of [hub, leader, ...rest]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
   it('S27: the only kiosk that reaches a majority wins, even if its log is behind', () => {
-    const site = opened(seed, { initialMembers: 5 });
+    const site = openSite(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [hub = 0, ...rest] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     site.isolate(hub);
-    for (let sale = 0; sale < 5; sale += 1) ended(site, site.buy(leader, 1));
+    for (let sale = 0; sale < 5; sale += 1) awaitResult(site, site.buy(leader, 1));
     site.heal();
     site.isolate(leader);
     for (const a of rest) for (const b of rest) if (a < b) site.cut(a, b);
     expect(site.until(() => site.view(hub).role === 'leader', 8_000)).toBe(true);
-    expect(ended(site, site.buy(rest[0]!, 1))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(rest[0]!, 1))).toMatchObject({ ok: true });
     expect(site.sold(hub)).toBe(6);
   });
 
   it('S28: in a chain there is at most one change of leader, and each kiosk sells', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const [middle = 0, far = 0] = [1, 2, 3].filter((kiosk) => kiosk !== leader);
     const round = site.view(middle).ballot.round;
     site.cut(leader, far);
     site.run(5_000);
     expect(site.view(middle).ballot.round - round).toBeLessThanOrEqual(1);
-    for (const kiosk of [leader, middle, far]) expect(ended(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
+    for (const kiosk of [leader, middle, far]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     const read = site.read(far);
     expect(site.until(() => read.confirmed, 3_000)).toBe(true);
   });
 
   it('S28: in a chain of five there is at most one change of leader, and every kiosk near a majority sells', () => {
-    const site = opened(seed, { initialMembers: 5 });
+    const site = openSite(seed, { initialMembers: 5 });
     const round = site.view(3).ballot.round;
     for (const a of [1, 2, 3, 4, 5]) for (const b of [1, 2, 3, 4, 5]) if (b > a + 1) site.cut(a, b);
     site.run(6_000);
@@ -128,11 +128,11 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     // Only the three in the middle reach two others. A kiosk one hop away from them can sell too.
     expect([2, 3, 4]).toContain(leader);
     for (const kiosk of [1, 2, 3, 4, 5].filter((id) => Math.abs(id - leader) <= 2))
-      expect(ended(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
+      expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
   });
 
   it('S28: over a bridge there is at most one change of leader, and each of the five sells', () => {
-    const site = opened(seed, { initialMembers: 5 });
+    const site = openSite(seed, { initialMembers: 5 });
     const leader = site.leader()!;
     const [bridge = 0, ...others] = [1, 2, 3, 4, 5].filter((kiosk) => kiosk !== leader);
     const left = [leader, others[0]!];
@@ -141,7 +141,7 @@ describe.each(SEEDS)('partial connectivity, seed %i', (seed) => {
     site.split(left, right);
     site.run(6_000);
     expect(site.view(bridge).ballot.round - round).toBeLessThanOrEqual(1);
-    for (const kiosk of [1, 2, 3, 4, 5]) expect(ended(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
+    for (const kiosk of [1, 2, 3, 4, 5]) expect(awaitResult(site, site.buy(kiosk, 1))).toMatchObject({ ok: true });
     for (const kiosk of [1, 2, 3, 4, 5]) {
       const read = site.read(kiosk);
       expect(site.until(() => read.confirmed, 3_000)).toBe(true);

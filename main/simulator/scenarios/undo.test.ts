@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { ended, opened, SEEDS, settled } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 describe.each(SEEDS)('undoing, seed %i', (seed) => {
   it('S22: a sale cancelled during a partition stays cancelled after it heals, and its tickets go to someone else', () => {
-    const site = opened(seed, { capacity: 5 });
+    const site = openSite(seed, { capacity: 5 });
     const kiosk = site.leader()!;
     const other = [1, 2, 3].find((id) => id !== kiosk)!;
     site.isolate(kiosk);
@@ -12,16 +12,16 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     site.withdraw(kiosk, ghost);
     const given = site.cancel(kiosk, 'ghost');
     site.run(2_000);
-    expect(ended(site, site.buy(other, 3))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.buy(other, 3))).toMatchObject({ ok: true });
     site.heal();
-    expect(ended(site, given)).toMatchObject({ ok: true, target: 'ghost' });
-    expect(ended(site, site.retry(other, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
-    expect(ended(site, site.buy(other, 2))).toMatchObject({ ok: true, remaining: 0 });
-    settled(site);
+    expect(awaitResult(site, given)).toMatchObject({ ok: true, target: 'ghost' });
+    expect(awaitResult(site, site.retry(other, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
+    expect(awaitResult(site, site.buy(other, 2))).toMatchObject({ ok: true, remaining: 0 });
+    awaitConvergence(site);
   });
 
   it('S22: a cancel survives a crash of its kiosk and takes effect afterwards', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const kiosk = [1, 2, 3].find((id) => id !== leader)!;
     const at = [1, 2, 3].find((id) => id !== leader && id !== kiosk)!;
@@ -38,13 +38,13 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toContain('given-up');
     site.heal();
     expect(site.until(() => site.view(kiosk).pending.every(({ requestId }) => requestId !== 'given-up'), 5_000)).toBe(true);
-    expect(ended(site, site.retry(at, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
-    settled(site);
+    expect(awaitResult(site, site.retry(at, ghost))).toMatchObject({ ok: false, reason: 'cancelled' });
+    awaitConvergence(site);
     expect(site.sold(at)).toBe(0);
   });
 
   it('S19: a request that left a kiosk before its crash is pending after the restart, until the log answers', () => {
-    const site = opened(seed);
+    const site = openSite(seed);
     const leader = site.leader()!;
     const kiosk = [1, 2, 3].find((id) => id !== leader)!;
     const sale = site.buy(kiosk, 2, 'in-flight');
@@ -56,44 +56,44 @@ describe.each(SEEDS)('undoing, seed %i', (seed) => {
     // Only the log knows whether it was sold, and the log can't be reached.
     expect(site.view(kiosk).pending.map(({ requestId }) => requestId)).toEqual(['in-flight']);
     site.heal();
-    expect(ended(site, site.retry(kiosk, sale))).toMatchObject({ ok: true });
+    expect(awaitResult(site, site.retry(kiosk, sale))).toMatchObject({ ok: true });
     expect(site.view(kiosk).pending).toEqual([]);
-    settled(site);
+    awaitConvergence(site);
     expect(site.sold(kiosk)).toBe(2);
   });
 
   it('S23: the first claim at any kiosk prints the original, later ones print copies; then only void undoes the sale', () => {
-    const site = opened(seed, { capacity: 10 });
-    const sale = ended(site, site.buy(1, 2, 'sale'));
+    const site = openSite(seed, { capacity: 10 });
+    const sale = awaitResult(site, site.buy(1, 2, 'sale'));
     if (!sale.ok || sale.op !== 'buy') throw new Error('not sold');
     // The power fails between the claim and the answer: nobody knows whether a page was printed.
     const lost = site.print(1, sale.sale, [1, 2], 'claim');
     site.run(6);
     site.crash(1);
-    const again = ended(site, site.print(2, sale.sale, [1, 2]));
+    const again = awaitResult(site, site.print(2, sale.sale, [1, 2]));
     expect(again).toMatchObject({ ok: true, op: 'print' });
-    const first = ended(site, site.retry(3, lost));
+    const first = awaitResult(site, site.retry(3, lost));
     // One of the two has the original of both tickets, the other has COPY 1.
     const copies = [first, again].map((result) => (result.ok && result.op === 'print' ? result.copies.join() : ''));
     expect(copies.sort()).toEqual(['0,0', '1,1']);
-    expect(ended(site, site.cancel(2, 'sale'))).toMatchObject({ ok: false, reason: 'printed' });
-    expect(ended(site, site.void(3, sale.sale))).toMatchObject({ ok: true, total: 2_406 });
-    expect(ended(site, site.void(2, sale.sale))).toMatchObject({ ok: false, reason: 'already_void' });
-    expect(ended(site, site.print(2, sale.sale, [1]))).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(awaitResult(site, site.cancel(2, 'sale'))).toMatchObject({ ok: false, reason: 'printed' });
+    expect(awaitResult(site, site.void(3, sale.sale))).toMatchObject({ ok: true, total: 2_406 });
+    expect(awaitResult(site, site.void(2, sale.sale))).toMatchObject({ ok: false, reason: 'already_void' });
+    expect(awaitResult(site, site.print(2, sale.sale, [1]))).toMatchObject({ ok: false, reason: 'already_void' });
     // The lowest free numbers are sold first.
-    expect(ended(site, site.buy(2, 3))).toMatchObject({ ok: true, items: [{ tickets: [1, 2, 3] }] });
+    expect(awaitResult(site, site.buy(2, 3))).toMatchObject({ ok: true, items: [{ tickets: [1, 2, 3] }] });
     site.start(1);
-    settled(site);
+    awaitConvergence(site);
   });
 
   it('when a cancel and its buy race, the tickets stay unsold, whichever is first', () => {
-    const site = opened(seed, { capacity: 3 });
+    const site = openSite(seed, { capacity: 3 });
     const sale = site.buy(1, 3, 'raced');
     site.run(seed % 5);
     const cancelled = site.cancel(2, 'raced');
-    expect(ended(site, cancelled)).toMatchObject({ ok: true });
-    ended(site, sale);
-    expect(ended(site, site.buy(3, 3))).toMatchObject({ ok: true });
-    settled(site);
+    expect(awaitResult(site, cancelled)).toMatchObject({ ok: true });
+    awaitResult(site, sale);
+    expect(awaitResult(site, site.buy(3, 3))).toMatchObject({ ok: true });
+    awaitConvergence(site);
   });
 });

@@ -1,0 +1,241 @@
+/** Replicas whose messages a test controls one by one. The simulator (`main/simulator`) covers random faults. */
+import { type Ballot, ZERO_BALLOT } from '../../shared/ballot';
+import { ballot, bootstrap, buy, member } from './fixtures';
+import { type Input, type Peer, type PeerStatus, Replica, RULES, type Rules } from './index';
+import type { StateHash } from './io';
+import type { JournalRecord } from './journal';
+import type { Message } from './messages';
+import type { Command, Snapshot, Value } from './values';
+
+/** Simulated time advances in steps of this size. */
+const STEP_MS = 25;
+
+interface Packet {
+  readonly from: number;
+  readonly to: number;
+  readonly message: Message;
+}
+
+/** What the replicas of a test share. */
+class Network {
+  now = 0;
+  /** The messages that were sent, and not delivered yet. */
+  readonly queue: Packet[] = [];
+  /** Returns the state hash that a kiosk reports for a slot. */
+  hash = (_kiosk: number, slot: number) => `state ${slot}`;
+
+  constructor(readonly initialMembers: readonly number[] = [1, 2, 3]) {}
+}
+
+/** The journal record of slot 1, which bootstrapped a cluster of kiosks 1, 2 and 3. */
+export const BOOTSTRAPPED = { t: 'learn', slot: 1, ballot: ballot(0), value: bootstrap(1, 2, 3) } as const;
+/** The fields by which a page of the log says that its cluster was never recovered. */
+export const FIRST_LOG = { generation: 1, recovery: '' } as const;
+
+/** Returns a kiosk as the handshake of a link describes it. */
+export function peer(kiosk: number): Peer {
+  return { ...member(kiosk), supports: 1, remembers: null };
+}
+
+/** Returns one of the two parts of a snapshot of slot 30. */
+export function snapshotPage(hash: string, part: number): Message {
+  return { t: 'snapshot-page', slot: 30, hash, part, parts: 2, kind: 'sales', size: 1, at: 0, bytes: new Uint8Array(1) };
+}
+
+/** One replica, whose writes are durable at once. It records everything that the replica asks for. */
+export class TestReplica {
+  readonly replica: Replica;
+  /** The records that it has written since it started. */
+  readonly records: JournalRecord[] = [];
+  readonly applied: { slot: number; value: Value }[] = [];
+  /** The ids of the reads that it has confirmed. */
+  readonly reads: string[] = [];
+  /** The snapshots that it wants to install. */
+  readonly installs: Snapshot[] = [];
+  /** Whether it has noticed that its disk lost data. */
+  hasAmnesia = false;
+  /** Its state hash, once it has noticed that the majority has another one. */
+  divergence: StateHash | null = null;
+
+  /** Starts a replica from a journal. Without a network, it is connected to kiosks 1, 2 and 3, which the test plays. */
+  constructor(
+    readonly kiosk: number,
+    readonly journal: readonly JournalRecord[] = [BOOTSTRAPPED],
+    rules: Partial<Rules> = {},
+    readonly network = new Network(),
+    peers: readonly number[] = network.initialMembers,
+  ) {
+    this.replica = new Replica(
+      {
+        self: member(kiosk),
+        initialMembers: network.initialMembers,
+        firstRound: 0,
+        random: () => 0.5,
+        cancels: (command) => ('target' in command ? String(command.target) : null),
+        notifiesOriginOnly: ({ op }) => op === 'buy',
+        discardsOnRecovery: ({ op }) => op === 'buy',
+      },
+      { snapshot: null, promised: ZERO_BALLOT, records: journal },
+      [],
+      { ...RULES, ...rules },
+    );
+    for (const other of peers) if (other !== kiosk) this.step({ type: 'connected', peer: peer(other) });
+  }
+
+  get view() {
+    return this.replica.view(this.network.now);
+  }
+
+  /** The request ids in the applied batches. */
+  get sold(): string[] {
+    return this.applied.flatMap(({ value }) => (value.kind === 'batch' ? value.commands.map(({ requestId }) => requestId) : []));
+  }
+
+  /** Gives the replica an input, and then does what it asks until it is idle. */
+  step(input: Input): void {
+    const { kiosk, replica, network } = this;
+    replica.step(network.now, input);
+    for (;;) {
+      const { messages, writes, committed, reads, install, amnesia, divergence } = replica.take();
+      network.queue.push(...messages.map(({ to, message }) => ({ from: kiosk, to, message })));
+      this.records.push(...writes.map(({ record }) => record));
+      this.applied.push(...committed.map(({ slot, value }) => ({ slot, value })));
+      this.reads.push(...reads.map(({ id }) => id));
+      if (install !== null) this.installs.push(install);
+      this.hasAmnesia ||= amnesia !== null;
+      this.divergence ??= divergence;
+      if (writes.length > 0) replica.step(network.now, { type: 'durable', lsn: writes.at(-1)!.lsn });
+      for (const { slot } of committed) replica.step(network.now, { type: 'applied', slot, hash: network.hash(kiosk, slot) });
+      if (writes.length + committed.length + messages.length === 0) return;
+    }
+  }
+
+  receive(from: number, message: Message): void {
+    this.step({ type: 'message', from: member(from), message });
+  }
+
+  propose(command: Command): void {
+    this.step({ type: 'propose', command });
+  }
+
+  /** Advances the clock by `ms`, and then ticks once. */
+  tick(ms = 0): void {
+    this.network.now += ms;
+    this.step({ type: 'tick' });
+  }
+
+  /** Returns the undelivered messages of one type that it has sent. */
+  sent<T extends Message['t']>(type: T) {
+    const messages = this.network.queue.flatMap(({ from, message }) => (from === this.kiosk && message.t === type ? [message] : []));
+    return messages as Extract<Message, { t: T }>[];
+  }
+
+  /**
+   * Makes it campaign, by letting its peers report that they have no leader and have promised `promised`. Returns its ballot.
+   * @throws Error if it does not campaign
+   */
+  campaign(promised = ballot(0, 0)): Ballot {
+    for (let round = 0; round < 40 && this.sent('prepare').length === 0; round += 1) {
+      this.tick(STEP_MS);
+      this.answerPings(promised);
+    }
+    if (this.sent('prepare').length === 0) throw new Error('no campaign');
+    return this.sent('prepare').at(-1)!.ballot;
+  }
+
+  /** Makes it the leader, with an empty promise from kiosk 2. Returns its ballot. */
+  lead(): Ballot {
+    const mine = this.campaign();
+    this.receive(2, { t: 'promise', ballot: mine, from: 2, chosen: 1, entries: [] });
+    return mine;
+  }
+
+  /** Responds to its pings in the name of these kiosks, or by default of all. */
+  answerPings(promised: Ballot, kiosks?: readonly number[]): void {
+    const status = { ...IDLE_STATUS, promised };
+    for (const packet of this.network.queue.splice(0)) {
+      const { to, message } = packet;
+      if (message.t === 'ping' && kiosks?.includes(to) !== false) this.receive(to, { t: 'pong', round: message.round, status });
+      else this.network.queue.push(packet);
+    }
+  }
+}
+
+/** The status of a kiosk that has applied slot 1 and knows no leader. */
+export const IDLE_STATUS: PeerStatus = {
+  promised: ZERO_BALLOT,
+  claims: false,
+  serves: false,
+  connected: true,
+  clock: 0,
+  wrongClock: false,
+  content: false,
+  chosen: 1,
+  applied: 1,
+  version: 1,
+  firstSlot: 1,
+  slow: false,
+  quietMs: 0,
+};
+
+/** Makes a replica the leader and proposes slot 2. Then it sends votes from other ballots and from non-members. Returns the ballot. */
+export function sendInvalidVotes(node: TestReplica): Ballot {
+  const mine = node.lead();
+  node.propose(buy('mine'));
+  node.receive(2, { t: 'accepted', ballot: { ...mine, round: mine.round - 1 }, slots: [2] });
+  node.receive(3, { t: 'accepted', ballot: { ...mine, incarnation: 'incarnation0' }, slots: [2] });
+  node.step({ type: 'connected', peer: peer(9) });
+  node.receive(9, { t: 'accepted', ballot: mine, slots: [2] });
+  node.step({ type: 'message', from: member(2, 'another0'), message: { t: 'accepted', ballot: mine, slots: [2] } });
+  return mine;
+}
+
+/** Several replicas on a network that delivers every message at the next tick, unless the test takes it from `queue` first. */
+export class TestCluster extends Network {
+  private readonly running = new Map<number, TestReplica>();
+  private readonly latest = new Map<number, TestReplica>();
+
+  constructor(initialMembers: readonly number[], kiosks = initialMembers) {
+    super(initialMembers);
+    for (const kiosk of kiosks) this.start(kiosk);
+  }
+
+  /** Returns a kiosk's replica, even if it has stopped. */
+  node(kiosk: number): TestReplica {
+    return this.latest.get(kiosk)!;
+  }
+
+  /** Returns everything that a kiosk has written in all of its runs. */
+  journal(kiosk: number): JournalRecord[] {
+    const { journal = [], records = [] } = this.latest.get(kiosk) ?? {};
+    return [...journal, ...records];
+  }
+
+  start(kiosk: number, journal = this.journal(kiosk)): TestReplica {
+    const node = new TestReplica(kiosk, journal, {}, this, [...this.running.keys()]);
+    for (const other of this.running.values()) if (other.kiosk !== kiosk) other.step({ type: 'connected', peer: peer(kiosk) });
+    this.running.set(kiosk, node);
+    this.latest.set(kiosk, node);
+    return node;
+  }
+
+  stop(kiosk: number): void {
+    this.running.delete(kiosk);
+    for (const other of this.running.values()) other.step({ type: 'disconnected', kiosk });
+  }
+
+  run(ms: number): void {
+    for (const end = this.now + ms; this.now < end; this.now += STEP_MS) {
+      for (const node of this.running.values()) node.tick();
+      for (let hops = 0; this.queue.length > 0 && hops < 100_000; hops += 1) this.deliver(this.queue.shift()!);
+    }
+  }
+
+  deliver({ from, to, message }: Packet): void {
+    this.running.get(to)?.receive(from, message);
+  }
+
+  leader(): TestReplica | undefined {
+    return [...this.running.values()].find(({ view }) => view.role === 'leader');
+  }
+}
