@@ -115,7 +115,7 @@ export function classifyConnection(
 function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: ViewSources, reached: readonly number[]): NotSelling {
   if (problem !== null) return { kind: 'problem', said: problem };
   const isCutOff = early || (!replica.majority && replica.bootstrap?.kind !== 'disagreement');
-  if (linkError !== null && isCutOff) return { kind: 'hindrance', said: linkError };
+  if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   const slot = reportedRemovedFrom ?? replica.removedFrom;
   // A new machine with the id of a removed kiosk would otherwise wait for a site that is already open.
   if (slot !== null && replica.bootstrap?.kind !== 'disagreement') return { kind: 'removed', slot };

@@ -68,7 +68,7 @@ function listed(names: readonly string[], more: number): string {
 export function notSelling(cause: NotSelling, kiosk: number): string {
   switch (cause.kind) {
     case 'problem':
-    case 'hindrance':
+    case 'linkError':
     case 'disagreement':
       return formatMessage(cause.said);
     case 'connecting':

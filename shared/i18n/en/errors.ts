@@ -24,8 +24,8 @@ export type BootstrapWait =
 export type NotSelling =
   | BootstrapWait
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
-  /** It can't link until the network, the clock or a port is fixed. The name of this kind is part of the client's JSON. */
-  | { readonly kind: 'hindrance'; readonly said: LocalizedMessage }
+  /** It can't link until the network, the clock or a port is fixed.   */
+  | { readonly kind: 'linkError'; readonly said: LocalizedMessage }
   | { readonly kind: 'removed'; readonly slot: number }
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
@@ -410,7 +410,7 @@ export function formatMessage({ code, values }: LocalizedMessage): string {
 export function notSelling(why: NotSelling, kiosk: number): string {
   switch (why.kind) {
     case 'problem':
-    case 'hindrance':
+    case 'linkError':
     case 'disagreement':
       return formatMessage(why.said);
     case 'connecting':
