@@ -1,4 +1,5 @@
-import type { ClerkActionView, CommandView, ResultView } from '../../shared/api/log';
+import type { CommandView, ResultView } from '../../shared/api/log';
+import type { ClerkActionView } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
 import type { HoldAction } from '../../shared/commands/hold';
 import type { Report } from '../../shared/commands/settle';
@@ -22,9 +23,9 @@ export interface SiteTerms {
 
 type Op = CommandView['op'];
 
-/** How the a describes the log: the request, and its result if it succeeded. */
+/** How the window describes a command in the log, and its result if it succeeded. */
 interface CommandText<O extends Op> {
-  readonly asked: (command: CommandView<O>, terms: SiteTerms) => string;
+  readonly request: (command: CommandView<O>, terms: SiteTerms) => string;
   readonly done: (result: ResultView<O>, terms: SiteTerms, command: CommandView<O>) => string;
 }
 
@@ -33,66 +34,67 @@ const done = () => messages.commands.done;
 /** A new command needs an entry here, and its phrases in `log.ts` of each language in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    asked: ({ items }, { events }) => messages.commands.buy(orderText(items, events)),
+    request: ({ items }, { events }) => messages.commands.buy(orderText(items, events)),
     done: ({ sale, tickets }) => `${messages.commands.sale(sale)}, ${numbersText(tickets)}`,
   },
   cancel: {
-    asked: ({ target }) => messages.commands.cancel(target),
+    request: ({ target }) => messages.commands.cancel(target),
     done: ({ sale, tickets }) => {
       if (sale === undefined) return messages.commands.neverSold;
       return messages.commands.undone(sale) + (tickets.length === 0 ? '' : `, ${messages.commands.freed(numbersText(tickets))}`);
     },
   },
   void: {
-    asked: ({ sale, n, reason }) =>
+    request: ({ sale, n, reason }) =>
       (n === undefined ? messages.commands.refund(sale) : messages.commands.refundPart(n, sale)) +
       (reason === undefined ? '' : ` (${reason})`),
     done: ({ tickets }) => messages.commands.refunded(numbersText(tickets)),
   },
   payment: {
-    asked: ({ sale }) => messages.commands.correctPayment(sale),
+    request: ({ sale }) => messages.commands.correctPayment(sale),
     done: ({ payment }) => messages.payment.kinds[payment.kind],
   },
   print: {
-    asked: ({ n, sale, receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
+    request: ({ n, sale, receipt }) => (receipt ? messages.commands.printReceipt(sale) : messages.commands.printTickets(n, sale)),
     done: copiesText,
   },
   confirm: {
-    asked: ({ n, sale, receipt, missing }) => {
+    request: ({ n, sale, receipt, missing }) => {
       const what = receipt ? messages.print.receipt : messages.commands.tickets(n);
       return missing ? messages.commands.notPrinted(what, sale) : messages.commands.printed(what, sale);
     },
     done,
   },
   admit: {
-    asked: ({ change, number, event, sale }, terms) =>
+    request: ({ change, number, event, sale }, terms) =>
       messages.commands.scan(messages.commands.scanKinds[change], number, eventName(event, terms), sale),
     done,
   },
-  event: { asked: ({ action }, terms) => eventText(action.action, terms), done },
-  clerk: { asked: ({ action }) => clerkText(action.action), done },
-  shift: { asked: ({ action }, terms) => shiftText(action.action, terms), done },
+  event: { request: ({ action }, terms) => eventText(action.action, terms), done },
+  clerk: { request: ({ action }) => clerkText(action.action), done },
+  shift: { request: ({ action }, terms) => shiftText(action.action, terms), done },
   hold: {
-    asked: ({ action }, terms) => holdText(action.action, terms),
+    request: ({ action }, terms) => holdText(action.action, terms),
     done: ({ hold }) => messages.commands.held(hold),
   },
-  change: { asked: ({ change }) => messages.log.change(change), done },
+  change: { request: ({ change }) => messages.log.change(change), done },
   lend: {
-    asked: () => messages.commands.lend,
+    request: () => messages.commands.lend,
     done: ({ reserve, lent }, terms) =>
       reserve === undefined ? messages.commands.nothingLent : messages.commands.lent(reserve, reserveText(lent, terms)),
   },
-  settle: { asked: ({ reserve }) => messages.commands.settle(reserve), done: reportText },
-  import: { asked: () => messages.commands.import, done: reportText },
+  settle: { request: ({ reserve }) => messages.commands.settle(reserve), done: reportText },
+  import: { request: () => messages.commands.import, done: reportText },
   'write-off': {
-    asked: ({ reserve, change }) => (change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve)),
+    request: ({ reserve, change }) =>
+      change === 'stolen' ? messages.commands.writeOffStolen(reserve) : messages.commands.writeOff(reserve),
     done: ({ freed, heldBack }, terms) => restText(freed, heldBack, terms) || done(),
   },
 };
 
 /** Describes what a command asked for. */
 export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteTerms): string {
-  return COMMAND_TEXTS[command.op].asked(command, terms);
+  return COMMAND_TEXTS[command.op].request(command, terms);
 }
 
 /** Describes the result of a command that succeeded. */

@@ -3,6 +3,7 @@ import type { Gate } from '../domain/gate';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { codeSchema, commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';
 
@@ -82,6 +83,11 @@ export const admit = {
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported }: ResponseTo<AdmitResult>) =>
     `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${inside} inside (${requestId})`,
+  view: logView({
+    command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
+    result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),
+    commandText: ({ change, number, event, sale }) => `admit ${number} of ${event}, sale ${sale}${change === 'in' ? '' : ` --${change}`}`,
+  }),
 } as const satisfies LoggedDefinition;
 
 export function checkText(check: string | null): string {

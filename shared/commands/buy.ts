@@ -4,9 +4,11 @@ import { saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids
 import { plainMoney } from '../domain/money';
 import { centsSchema, type Paid, type Payment, paymentSchema } from '../domain/payment';
 import type { SoldItem } from '../domain/sales';
+import { withTickets } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
 import { numeral, quoted } from './typedText';
@@ -110,6 +112,16 @@ export const buy = {
     const sold = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
     return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
+  view: logView({
+    command: ({ items }: BuyCommand) => ({ n: items.reduce((sum, item) => sum + item.n, 0), event: items[0]!.event, items }),
+    result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTickets(items), total, payment, shift }),
+    commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
+    resultText({ sale, tickets, items }) {
+      if (new Set(items.map(({ event }) => event)).size <= 1) return `sale ${sale}, ${formatTickets(tickets)}`;
+      // Each event numbers its own tickets, so name the event of each item.
+      return `sale ${sale}, ${items.map((item) => `${item.event} ${formatTickets(item.tickets)}`).join(', ')}`;
+    },
+  }),
 } as const satisfies LoggedDefinition;
 
 function parseItem([count, what, ...more]: readonly string[], index: number): BuyRequest['items'][number] {

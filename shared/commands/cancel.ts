@@ -1,8 +1,10 @@
 import { z } from 'zod';
 import { type RequestId, requestIdSchema } from '../domain/ids';
 import type { SoldItem } from '../domain/sales';
+import { withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, Needed, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
@@ -58,4 +60,11 @@ export const cancel = {
     sale === null
       ? `${target} is cancelled: nothing was sold, and nothing will be (${requestId})`
       : `${target} is cancelled: sale ${sale} is undone, ${formatTickets(tickets)} back in the pool (${requestId})`,
+  view: logView({
+    command: ({ target }: CancelCommand) => ({ target }),
+    result: ({ sale, items }: CancelResult) => ({ ...(sale !== null && { sale }), ...withTickets(items) }),
+    commandText: ({ target }) => `cancel ${target}`,
+    resultText: ({ sale, tickets }) =>
+      `${sale === undefined ? 'never sold' : `sale ${sale} undone`}${tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`}`,
+  }),
 } as const satisfies LoggedDefinition;

@@ -3,6 +3,7 @@ import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import type { LoggedDefinition } from './definition';
+import { type Applied, logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, ParseError, requestOptions, split, unexpectedWord } from './parsing';
 import { quoted } from './typedText';
@@ -75,4 +76,11 @@ export const change = {
   },
   formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
+  view: logView({
+    command: ({ change }: ChangeCommand) => ({
+      change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
+    }),
+    result: (_: Applied<'change'>) => ({}),
+    commandText: ({ change }) => `change ${change}`,
+  }),
 } as const satisfies LoggedDefinition;

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { PERMISSIONS, type Permission } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema, pinHashSchema, pinSchema } from '../domain/clerks';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
   CHANGING_OPTIONS,
@@ -107,6 +108,11 @@ export const clerk = {
     }
   },
   formatResponse: ({ clerk: id, requestId }: ResponseTo<ClerkResult>) => `clerk ${id}: done (${requestId})`,
+  view: logView({
+    command: ({ op, action }: ClerkCommand) => ({ change: describeClerk(action), action: { op, action: withoutPin(action) } }),
+    result: (_: ClerkResult) => ({}),
+    commandText: ({ change }) => `clerk ${change}`,
+  }),
 } as const satisfies LoggedDefinition;
 
 function clerkId(positional: readonly string[], kind: string): string {
@@ -124,4 +130,26 @@ function permitted(text: string): Permission[] {
       throw new ParseError(`there is no permission ${quoted(word)}; permissions: all, or some of ${PERMISSIONS.join(',')}`);
     return permission;
   });
+}
+
+/** A change to a clerk, which only says whether the PIN changes. */
+export type ClerkActionView = Pick<ClerkAction, 'kind' | 'target' | 'name' | 'permissions'> & {
+  readonly active?: boolean | undefined;
+  readonly newPin: boolean;
+};
+
+function withoutPin(action: ClerkAction): ClerkActionView {
+  const { pin, ...rest } = action;
+  return { ...rest, newPin: action.kind === 'change' && pin !== undefined };
+}
+
+function describeClerk(action: ClerkAction): string {
+  const { kind, target, name, permissions, pin } = action;
+  const parts = [
+    name === undefined ? '' : `name ${name}`,
+    permissions === undefined ? '' : `may ${permissions.join(' ') || 'nothing'}`,
+    pin === undefined || kind === 'add' ? '' : 'new PIN',
+    kind === 'add' || action.active === undefined ? '' : action.active ? 'enabled' : 'disabled',
+  ];
+  return `${kind} ${target}: ${parts.filter((part) => part !== '').join(', ')}`;
 }

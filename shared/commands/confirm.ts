@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {
@@ -32,4 +33,14 @@ export const confirm = {
   request,
   command,
   formatResponse: ({ sale, requestId }: ResponseTo<ConfirmResult>) => `sale ${sale}: noted (${requestId})`,
+  view: logView({
+    command: ({ sale, tickets, receipt, missing }: ConfirmCommand) => ({
+      sale,
+      n: tickets.length,
+      ...(receipt && { receipt }),
+      ...(missing && { missing: true }),
+    }),
+    result: ({ sale }: ConfirmResult) => ({ sale }),
+    commandText: ({ sale, n, receipt, missing }) => `${missing ? 'not ' : ''}printed ${receipt ? 'receipt' : n} of ${sale}`,
+  }),
 } as const satisfies LoggedDefinition;

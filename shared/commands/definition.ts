@@ -48,6 +48,24 @@ export interface EntryDefinition {
   readonly since?: (command: never) => number;
   /** Selects the phrase for a refusal that says what did not happen, such as "nothing was sold". */
   readonly notDone: NotDone;
+  readonly view: LogView<never, never, object, object>;
+}
+
+/**
+ * The public form of a command and of its result. It is the format of `show --json`, so fields must not be renamed or removed, and the
+ * page gets the same form. List the fields one by one, so that PIN hashes and ticket secrets never leave the kiosk.
+ */
+interface LogView<Command, Result, PublicCommand, PublicResult> {
+  command(command: Command): PublicCommand;
+  result(result: Result): PublicResult;
+  /** Formats the command and its result for a line of `show`. The default text of a result is "ok". */
+  commandText(command: PublicCommand, currency: string): string;
+  resultText?(result: PublicResult, currency: string): string;
+}
+
+/** Returns its argument. It lets the compiler infer the public forms from `command` and `result`. */
+export function logView<C, R, PublicCommand, PublicResult>(view: LogView<C, R, PublicCommand, PublicResult>) {
+  return view;
 }
 
 /** Fields of the result of every applied command. */

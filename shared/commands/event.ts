@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_KEEP, RESERVES_VERSION } from '../constants';
+import { plainMoney } from '../domain/money';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
   CHANGING_OPTIONS,
@@ -102,6 +104,14 @@ export const event = {
     return { op: 'event', action, ...requestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
+  view: logView({
+    command: ({ op, action }: EventCommand) => ({
+      event: action.kind === 'create' ? action.event.id : action.event,
+      action: { op, action },
+    }),
+    result: (_: EventResult) => ({}),
+    commandText: ({ event, action: { action } }, currency) => `event ${action.kind} ${event}${eventDetails(action, currency)}`,
+  }),
 } as const satisfies LoggedDefinition;
 
 /** Options with a time, and their fields. */
@@ -196,4 +206,41 @@ function time(text: string, option: string): string {
   if (!parsed.success || parsed.data === undefined)
     throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quoted(text)}`);
   return parsed.data;
+}
+
+function eventDetails(action: EventAction, currency: string): string {
+  if (action.kind === 'create') {
+    const { capacity, categories, keep } = action.event;
+    return `: ${capacity} tickets, ${priceList(categories, currency)}${keep ? `, keep ${keep} at each kiosk` : ''}`;
+  }
+  if (action.kind !== 'change') return '';
+  const parts = [
+    action.name === undefined ? '' : `name ${action.name}`,
+    action.starts === undefined ? '' : `starts ${action.starts ?? 'at no time'}`,
+    action.ends === undefined ? '' : `ends ${action.ends ?? 'three hours after its start'}`,
+    action.salesEnd === undefined ? '' : `sales end ${action.salesEnd ?? 'when it is over'}`,
+    action.capacity === undefined ? '' : `${action.capacity} tickets`,
+    action.reentry === undefined ? '' : action.reentry ? 'people may come back' : 'nobody comes back',
+    action.keep === undefined ? '' : `keep ${action.keep} at each kiosk`,
+    priceList(action.categories ?? [], currency),
+    priceList(
+      (action.prices ?? []).map(({ category, price }) => ({ id: category, price })),
+      currency,
+    ),
+    (action.quotas ?? []).map(({ category, quota }) => `${category} ${quotaText(quota)}`).join(', '),
+  ];
+  return `: ${parts.filter((part) => part !== '').join(', ')}`;
+}
+
+function quotaText(quota: number | null): string {
+  return quota === null ? 'without a quota' : `at most ${quota}`;
+}
+
+function priceList(
+  categories: readonly { readonly id: string; readonly price: number; readonly quota?: number | undefined }[],
+  currency: string,
+): string {
+  return categories
+    .map(({ id, price, quota }) => `${id} ${plainMoney(price, currency)}${quota === undefined ? '' : ` (${quotaText(quota)})`}`)
+    .join(', ');
 }

@@ -4,6 +4,7 @@ import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, holdId, name, onlyWord, ParseError, parseInteger, requestOptions, split } from './parsing';
 import { quoted } from './typedText';
@@ -87,4 +88,13 @@ export const hold = {
   },
   formatResponse: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${tickets} of ${event} until ${time}, ${remaining} left for others (${requestId})`,
+  view: logView({
+    command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
+    result: ({ hold }: HoldResult) => ({ hold }),
+    commandText: ({ action: { action } }) =>
+      action.kind === 'release'
+        ? `hold release ${action.hold}`
+        : `hold ${action.n} ${action.event} until ${action.until} for ${action.for}`,
+    resultText: ({ hold }) => `hold ${hold}`,
+  }),
 } as const satisfies LoggedDefinition;

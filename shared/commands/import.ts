@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { reserveSaleSchema } from '../domain/reserves';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
 import { type Report, reportText } from './settle';
@@ -31,4 +32,10 @@ export const importLedger = {
     return { op: 'import', file: positional.join(' '), ...requestOptions(options) };
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
+  view: logView({
+    command: (_: ImportCommand) => ({}),
+    result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
+    commandText: () => 'import',
+    resultText: reportText,
+  }),
 } as const satisfies LoggedDefinition;

@@ -61,7 +61,7 @@ export const commandSchema = z.discriminatedUnion('op', [first!, ...others]);
 export type Command = z.infer<typeof commandSchema>;
 
 type Known = (typeof COMMANDS)[number];
-type KnownLogged = (typeof LOGGED_COMMANDS)[number];
+export type KnownLogged = (typeof LOGGED_COMMANDS)[number];
 
 /** The union of all responses except refusals. */
 export type OkResponse = Parameters<Known['formatResponse']>[0];

@@ -2,7 +2,9 @@ import { z } from 'zod';
 import { RESERVES_VERSION } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import { type Numbers, reserveSchema } from '../domain/reserves';
+import { numbersText } from '../i18n/reserveText';
 import type { Applied, EntryDefinition } from './definition';
+import { logView } from './definition';
 import { commandFields } from './fields';
 
 const command = z.strictObject({
@@ -28,4 +30,10 @@ export const lend = {
   notDone: 'changed',
   command,
   since: () => RESERVES_VERSION,
+  view: logView({
+    command: (_: LendCommand) => ({}),
+    result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),
+    commandText: () => 'lend',
+    resultText: ({ reserve, lent }) => (reserve === undefined ? 'nothing' : `reserve ${reserve}, ${numbersText(lent)}`),
+  }),
 } as const satisfies EntryDefinition;

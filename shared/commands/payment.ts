@@ -4,6 +4,7 @@ import { plainMoney } from '../domain/money';
 import { type Paid, paymentSchema } from '../domain/payment';
 import { paymentText } from './buy';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, ParseError, requestOptions, saleId, split, typedPayment } from './parsing';
 
@@ -36,4 +37,10 @@ export const payment = {
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
     `sale ${sale}: ${plainMoney(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,
+  view: logView({
+    command: ({ sale }: PaymentCommand) => ({ sale }),
+    result: ({ sale, total, payment }: PaymentResult) => ({ sale, total, payment }),
+    commandText: ({ sale }) => `payment of ${sale}`,
+    resultText: ({ payment }) => `ok, ${payment.kind}`,
+  }),
 } as const satisfies LoggedDefinition;

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
+import { copiesText } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
@@ -28,4 +30,10 @@ export const print = {
   request,
   command,
   formatResponse: ({ sale, copies, requestId }: PrintResponse) => `sale ${sale}: ${copies.length} claimed for the printer (${requestId})`,
+  view: logView({
+    command: ({ sale, tickets, receipt }: PrintCommand) => ({ sale, n: tickets.length, ...(receipt && { receipt }) }),
+    result: ({ sale, copies }: PrintResult) => ({ sale, copies }),
+    commandText: ({ sale, n, receipt }) => `print ${receipt ? 'receipt' : n} of ${sale}`,
+    resultText: ({ copies }) => copiesText(copies),
+  }),
 } as const satisfies LoggedDefinition;

@@ -1,22 +1,6 @@
 import type { Admission } from '../domain/sales';
 import type { LocalizedMessage } from '../i18n/messages';
-import type { AdmitResult } from './admit';
-import type { BuyResult } from './buy';
-import type { CancelResult } from './cancel';
-import type { ClerkResult } from './clerk';
-import type { ConfirmResult } from './confirm';
-import type { Applied } from './definition';
-import type { EventResult } from './event';
-import type { HoldResult } from './hold';
-import type { ImportResult } from './import';
-import type { Command } from './index';
-import type { LendResult } from './lend';
-import type { PaymentResult } from './payment';
-import type { PrintResult } from './print';
-import type { SettleResult } from './settle';
-import type { ShiftResult } from './shift';
-import type { VoidResult } from './void';
-import type { WriteOffResult } from './writeOff';
+import type { Command, KnownLogged } from './index';
 
 /** Why an applied command was refused. This is final, and the same at every kiosk. */
 export type AppliedReason =
@@ -59,22 +43,7 @@ export type AppliedReason =
 
 /** The result of applying a command. It depends only on the log, so it is the same at every kiosk. */
 export type CommandResult =
-  | AdmitResult
-  | BuyResult
-  | CancelResult
-  | Applied<'change'>
-  | ClerkResult
-  | ConfirmResult
-  | EventResult
-  | HoldResult
-  | ImportResult
-  | LendResult
-  | PaymentResult
-  | PrintResult
-  | SettleResult
-  | ShiftResult
-  | VoidResult
-  | WriteOffResult
+  | Parameters<KnownLogged['view']['result']>[0]
   | {
       readonly ok: false;
       readonly op: Command['op'];

@@ -5,9 +5,10 @@ import { type RequestId, reserveIdSchema } from '../domain/ids';
 import { type Note, type Numbers, REPORTED_MAX, reserveSaleSchema } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
 import { toEnglish } from '../i18n/messages';
-import { describeNote } from '../i18n/reserveText';
+import { describeNote, numbersText } from '../i18n/reserveText';
 import { ticketRanges } from '../i18n/ticketText';
 import type { Applied, EntryDefinition } from './definition';
+import { logView } from './definition';
 import { commandFields } from './fields';
 
 const command = z.strictObject({
@@ -48,6 +49,12 @@ export const settle = {
   notDone: 'changed',
   command,
   since: () => RESERVES_VERSION,
+  view: logView({
+    command: ({ reserve }: SettleCommand) => ({ reserve }),
+    result: ({ sales, notes, freed }: SettleResult) => ({ sales, notes, freed }),
+    commandText: ({ reserve }) => `settle ${reserve}`,
+    resultText: (result) => `${numbersText(result.freed)} back, ${reportText(result)}`,
+  }),
 } as const satisfies EntryDefinition;
 
 export function reportText({ sales, notes }: Report): string {

@@ -5,6 +5,7 @@ import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { Counted } from '../domain/shifts';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, freeText, money, onlyWord, ParseError, parseInteger, requestOptions, split, unexpectedWord } from './parsing';
 
@@ -79,6 +80,16 @@ export const shift = {
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
     `shift ${number}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
+  view: logView({
+    command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
+    result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
+    commandText({ action: { action } }, currency) {
+      if (action.kind === 'open') return `shift open with ${plainMoney(action.float, currency)}`;
+      if (action.kind === 'close') return `shift close ${action.shift}`;
+      return `shift ${action.kind} ${plainMoney(action.cents, currency)} (${action.reason})`;
+    },
+    resultText: ({ shift, closed }, currency) => (closed === undefined ? `shift ${shift}` : countedText(closed, currency)),
+  }),
 } as const satisfies LoggedDefinition;
 
 function amount(positional: readonly string[], otherwise: string, currency: string | null): number {
@@ -90,7 +101,7 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
   return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
 }
 
-export function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {
+function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {
   const [due, there, odd] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
   return `closed, Z report ${report}: ${due} expected, ${there} counted, difference ${odd}`;
 }

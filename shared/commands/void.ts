@@ -4,10 +4,12 @@ import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
 import type { SoldItem } from '../domain/sales';
+import { withTickets } from '../domain/sales';
 import { nameIdSchema } from '../domain/site';
 import type { Takings } from '../domain/takings';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields, ticketsSchema } from './fields';
 import { CHANGING_OPTIONS, freeText, name, ParseError, parseInteger, requestOptions, saleId, split } from './parsing';
 import { quoted } from './typedText';
@@ -92,6 +94,16 @@ export const voidSale = {
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
     `sale ${sale}: refunded ${refundText(refund, currency)} for ${formatTickets(tickets)}${usedText(used)} (${requestId})`,
+  view: logView({
+    command: ({ sale, tickets, reason }: VoidCommand) => ({
+      sale,
+      ...(tickets && { n: tickets.length }),
+      ...(reason !== undefined && { reason }),
+    }),
+    result: ({ sale, items, total }: VoidResult) => ({ sale, ...withTickets(items), total }),
+    commandText: ({ n, sale, reason }) => `void ${n === undefined ? '' : `${n} of `}${sale}${reason === undefined ? '' : ` (${reason})`}`,
+    resultText: ({ tickets }) => `ok, ${formatTickets(tickets)} refunded`,
+  }),
 } as const satisfies LoggedDefinition;
 
 /** Parses a number, or event/number. */

@@ -5,6 +5,7 @@ import type { Numbers } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { numbersText } from '../i18n/reserveText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
+import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';
 
@@ -55,8 +56,17 @@ export const writeOff = {
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
     `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,
+  view: logView({
+    command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
+      reserve,
+      change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
+    }),
+    result: ({ freed, heldBack }: WriteOffResult) => ({ freed, heldBack }),
+    commandText: ({ reserve, change }) => `write-off ${reserve} ${change}`,
+    resultText: outcomeText,
+  }),
 } as const satisfies LoggedDefinition;
 
-export function outcomeText({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
+function outcomeText({ freed, heldBack }: Pick<WriteOffResult, 'freed' | 'heldBack'>): string {
   return `${numbersText(freed)} back, ${numbersText(heldBack)} out of sale`;
 }

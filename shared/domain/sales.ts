@@ -18,3 +18,8 @@ export interface Admission {
 
 /** When, where and by whom a sale was refunded or cancelled. */
 export type ReversalStamp = Admission;
+
+/** Returns the items, and all of their ticket numbers as one list. */
+export function withTickets(items: readonly SoldItem[]) {
+  return { tickets: items.flatMap(({ tickets }) => tickets), items };
+}

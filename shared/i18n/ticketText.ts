@@ -17,11 +17,6 @@ export function formatTickets(tickets: readonly number[]): string {
   return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${ticketRanges(tickets)}`;
 }
 
-/** Names the tickets that went back to the pool, for the end of a line. */
-export function backText(tickets: readonly number[] = []): string {
-  return tickets.length === 0 ? '' : `, ${formatTickets(tickets)} back`;
-}
-
 /** How many originals and copies may be printed. */
 export function copiesText(copies: readonly number[]): string {
   const again = copies.filter((copy) => copy > 0).length;
