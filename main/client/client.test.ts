@@ -9,8 +9,8 @@ import { type Request, requestSchema } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
-import { LineReader } from './lines';
 import type { EndpointRequest } from './protocol';
+import { LineReader } from './protocol';
 import { answersIn, ProgramClient, type ProgramRun } from './testing/program';
 import { FakeService, obliging, shown, sold } from './testing/service';
 

@@ -1,4 +1,6 @@
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import type { Writable } from 'node:stream';
 import { HELP_TEXT, type ParsedLine, parseLine } from '../../shared/api/commandLine';
 import { isChanging, type Request } from '../../shared/api/requests';
 import { exitStatus, type ProgressResponse, type Response } from '../../shared/api/responses';
@@ -9,7 +11,6 @@ import { NO_CURRENCY } from '../../shared/domain/money';
 import { findEndpoint } from './address';
 import { Connection, refusal } from './connection';
 import { formatResponse, progressText } from './format';
-import type { Output } from './output';
 import { showText, showWhole } from './show';
 
 const CLIENT_ID_BYTES = 6;
@@ -167,4 +168,39 @@ function describeConnectError(code: string | undefined, data: string, startComma
   if (code === 'EACCES' || code === 'EPERM') return `the kiosk at ${data} was started by another user: only that user can command it`;
   if (code === 'ENOENT' || code === 'ECONNREFUSED') return `no kiosk is running in ${data}; start it with: ${startCommand}`;
   return `the kiosk at ${data} can't be reached (${code ?? 'unknown error'}); start it with: ${startCommand}`;
+}
+
+/** Writes the responses of many commands to one stream without mixing them, at the stream's own speed. */
+export class Output {
+  private turn: Promise<void> = Promise.resolve();
+
+  constructor(private readonly stream: Writable) {}
+
+  /** Waits for exclusive use of the stream. Nobody else writes until the returned function is called. */
+  async claim(): Promise<() => void> {
+    const before = this.turn;
+    let release = (): void => {};
+    const mine = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    this.turn = before.then(() => mine);
+    await before;
+    return release;
+  }
+
+  /** Only call this after `claim`. */
+  async write(lines: readonly string[]): Promise<void> {
+    if (lines.length === 0) return;
+    if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');
+  }
+
+  /** Writes one response, after all earlier claims are released. */
+  async print(line: string): Promise<void> {
+    const release = await this.claim();
+    try {
+      await this.write([line]);
+    } finally {
+      release();
+    }
+  }
 }

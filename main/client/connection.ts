@@ -5,8 +5,8 @@ import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import { withTimeout } from '../timeout';
-import { LineReader } from './lines';
 import type { EndpointReply } from './protocol';
+import { LineReader } from './protocol';
 
 /** The longest response, in bytes. `show` with 10,000 full entries stays far below it. */
 const REPLY_LINE_MAX = 256 * 1024 * 1024;

@@ -8,8 +8,7 @@ import type { Response } from '../../shared/api/responses';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
-import { LineReader } from './lines';
-import { type EndpointReply, REQUEST_LINE_MAX } from './protocol';
+import { type EndpointReply, LineReader, REQUEST_LINE_MAX } from './protocol';
 import { FakeService, obliging, sold } from './testing/service';
 
 let folder: string;

@@ -6,8 +6,7 @@ import type { KioskService } from '../../shared/api/service';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { describeIssue } from '../../shared/domain/site';
 import { endpointAddress } from './address';
-import { LineReader } from './lines';
-import { type EndpointReply, type EndpointRequest, endpointRequestSchema, REQUEST_LINE_MAX } from './protocol';
+import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX } from './protocol';
 
 /** Only the owner can use the socket. Until this mode is set, its private folder protects it. */
 const SOCKET_MODE = 0o600;

@@ -5,9 +5,8 @@ import { Writable } from 'node:stream';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
-import { Client } from './client';
+import { Client, Output } from './client';
 import { type Endpoint, startEndpoint } from './endpoint';
-import { Output } from './output';
 
 let data = '';
 let endpoint: Endpoint | null = null;

@@ -1,11 +1,10 @@
-import { z } from 'zod';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { ballotSchema, type Slot, slotSchema } from '../../shared/ballot';
-import type { CommandResult } from '../../shared/commands/results';
+import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { appliedEntrySchema } from '../log/appliedEntry';
 import type { Message } from '../log/messages';
-import { commandsIn, valueSchema } from '../log/values';
+import { commandsIn } from '../log/values';
 import type { Archive } from '../storage';
 import { chainHash, FIRST_HASH } from '../tickets';
 import { logEntryView } from './logEntryView';
@@ -77,9 +76,7 @@ export class History {
 
   /** The history is complete from this slot up to the newest. */
   get firstSlot(): Slot {
-    if (this.archive.last > this.base.slot) return this.archive.firstSlot;
-    if (this.archive.last === this.base.slot && this.base.slot > 0) return this.archive.firstSlot;
-    return this.base.slot + 1;
+    return this.archive.last >= Math.max(1, this.base.slot) ? this.archive.firstSlot : this.base.slot + 1;
   }
 
   /** The available entries of slots [from, to], oldest first. */
@@ -110,16 +107,15 @@ export class History {
     return before === undefined ? null : { t: 'history-page', to, before, entries: [...entries] };
   }
 
-  /** Stores a requested page. Returns false if its hashes don't fit. */
+  /** Stores a requested page. Returns false unless its slots and hashes lead up to the first entry that this kiosk has. */
   async take(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
     const { firstSlot } = this;
-    const entries = readHistoryPage(message);
-    const last = entries?.at(-1);
-    if (entries === null || last === undefined || last.slot !== firstSlot - 1) return false;
+    const entries = appliedEntrySchema.array().safeParse(message.entries).data ?? [];
+    if (entries.length === 0 || entries.some(({ slot }, index) => slot !== firstSlot - entries.length + index)) return false;
     let hash = message.before;
-    for (const { slot, value, results, hash: said } of entries) {
+    for (const { slot, value, results, hash: claimed } of entries) {
       hash = chainHash(hash, slot, value, results);
-      if (hash !== said) return false;
+      if (hash !== claimed) return false;
     }
     if (!(await this.joins(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
     await this.inTurn(() => this.archive.insert(entries));
@@ -181,22 +177,4 @@ function itemsIn(command: LoggedCommand): readonly { readonly event: string }[] 
   if (op === 'buy') return command.items;
   if ('lent' in result) return result.lent;
   return [...('sales' in result ? result.sales.flatMap(({ items }) => items) : []), ...('freed' in result ? result.freed : [])];
-}
-
-const entrySchema = z.strictObject({
-  slot: slotSchema,
-  ballot: ballotSchema,
-  value: valueSchema,
-  /** Only the outline is checked here. The caller checks the chain of hashes, which covers the results. */
-  results: z.array(z.looseObject({ ok: z.boolean(), op: z.string() })),
-  hash: z.string().length(64),
-});
-
-/** Returns the entries of a page if they are valid and consecutive, and otherwise null. */
-function readHistoryPage(message: Extract<Message, { t: 'history-page' }>): readonly AppliedEntry[] | null {
-  const parsed = z.array(entrySchema).safeParse(message.entries);
-  if (!parsed.success) return null;
-  const [first] = parsed.data;
-  if (first === undefined || !parsed.data.every(({ slot }, index) => slot === first.slot + index)) return null;
-  return parsed.data.map((entry) => ({ ...entry, results: entry.results as unknown as CommandResult[] }));
 }

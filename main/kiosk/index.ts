@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChosenPrinter } from '../../shared/api/printing';
 import type { KioskService } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
+import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
-import type { Locality } from '../../shared/domain/site';
 import { appError, describeError, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Engine, type Stop } from '../engine';
@@ -53,34 +53,7 @@ export interface KioskOptions {
   readonly onStopping?: () => void;
 }
 
-export interface RunningKiosk {
-  readonly service: KioskService;
-  readonly actions: Actions;
-  /** The clerk at the window. */
-  readonly session: ClerkSession;
-  /** What that clerk can look up. */
-  readonly reports: Reports;
-  readonly unprinted: UnprintedSales;
-  readonly ready: { readonly kiosk: KioskId; readonly pid: number; readonly port: number };
-  readonly dataFolder: string;
-  readonly site: Locality & { readonly uid: string };
-  /** The text of a ticket's QR code. @throws AppError if this kiosk has no key */
-  encodeTicket(ticket: { readonly event: string; readonly number: number; readonly sale: string }): string;
-  /** Resolves with the exit status when the kiosk has stopped, or must end at once (70). */
-  readonly stopped: Promise<number>;
-  /** Connects the print queue of the window. */
-  printWith(port: PrintPort): void;
-  /** Sets the window's printer and its state, and tells the other kiosks. */
-  tellPrinter(printer: ChosenPrinter): void;
-  /** Somebody uses the window: the kiosk wakes from its quiet mode, so that the next request is fast. */
-  touched(): void;
-  /** The machine is about to sleep, or has slept. Others may lead by now. */
-  slept(): void;
-  /** Work to finish before the kiosk stops: pages that are being printed need the log. The kiosk waits at most `limitMs` for it. */
-  leaveAfter(work: (limitMs: number) => Promise<void>): void;
-  /** Hands over leadership and stops. Resolves within `STOP_MS`, even if the printer, the network or the disk hangs. */
-  stop(): Promise<void>;
-}
+export type RunningKiosk = Kiosk;
 
 export type Started = { readonly ok: true; readonly kiosk: RunningKiosk } | Extract<Result<never>, { ok: false }>;
 
@@ -111,11 +84,15 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
 }
 
 /** Builds one kiosk from its parts, passes the engine's effects to them, and starts and stops them in order. */
-class Kiosk implements RunningKiosk, DriverListener {
-  readonly service: Requests;
+class Kiosk implements DriverListener {
+  readonly service: KioskService;
+  readonly actions: Actions;
+  /** The clerk at the window, and what that clerk can look up. */
+  readonly session: ClerkSession;
   readonly reports: Reports;
   readonly unprinted: UnprintedSales;
   readonly links: Links;
+  private readonly requests: Requests;
   private readonly files: SiteFiles;
   private readonly history: History;
   private readonly engine: Engine;
@@ -130,6 +107,7 @@ class Kiosk implements RunningKiosk, DriverListener {
   private finishWork: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopping: Promise<void> | null = null;
   private resolveStopped: (status: number) => void = () => {};
+  /** Resolves with the exit status when the kiosk has stopped, or must end at once (70). */
   readonly stopped = new Promise<number>((resolve) => {
     this.resolveStopped = resolve;
   });
@@ -158,18 +136,13 @@ class Kiosk implements RunningKiosk, DriverListener {
     const { files, history, engine, driver, feed } = this;
     this.links = new Links({ self, files, history, engine, driver, feed, log });
     const { links } = this;
-    this.service = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
-    this.status = new Status({ self, files, engine, driver, links, feed, log }, this.service);
+    this.requests = new Requests({ self, files, history, engine, driver, links, feed, log, kiosk: this });
+    this.service = this.requests;
+    this.actions = this.requests.actions;
+    this.session = this.requests.session;
+    this.status = new Status({ self, files, engine, driver, links, feed, log }, this.requests);
     this.reports = createReports(files, history, engine, links);
     this.unprinted = new UnprintedSales(engine);
-  }
-
-  get actions(): Actions {
-    return this.service.actions;
-  }
-
-  get session(): ClerkSession {
-    return this.service.session;
   }
 
   get ready() {
@@ -180,26 +153,32 @@ class Kiosk implements RunningKiosk, DriverListener {
     return { uid: this.files.site.uid, ...currentLocality({ engine: this.engine, files: this.files }) };
   }
 
-  encodeTicket(ticket: Parameters<RunningKiosk['encodeTicket']>[0]): string {
+  /** Returns the text of a ticket's QR code. @throws AppError if this kiosk has no key */
+  encodeTicket(ticket: Omit<TicketCode, 'secret'>): string {
     return writeCode(ticket, this.files.ticketKey, this.engine);
   }
 
+  /** Connects the print queue of the window. */
   printWith(port: PrintPort): void {
-    this.service.reprinter.printer = port;
+    this.requests.reprinter.printer = port;
   }
 
+  /** Sets the window's printer and its state, and tells the other kiosks. */
   tellPrinter(printer: ChosenPrinter): void {
     this.links.printers.tell(printer);
   }
 
+  /** Call this when somebody uses the window. The kiosk leaves its idle mode, so that the next request is fast. */
   touched(): void {
     if (this.driver.quiet) this.driver.input({ type: 'activity' });
   }
 
+  /** Call this before and after the machine sleeps, because another kiosk may take over meanwhile. */
   slept(): void {
     this.driver.input({ type: 'slept' });
   }
 
+  /** Registers work to finish before the kiosk stops, such as printing, which needs the log. It gets at most `limitMs`. */
   leaveAfter(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;
   }
@@ -222,12 +201,13 @@ class Kiosk implements RunningKiosk, DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const page = () => this.service.meter.text(this.feed.view, process.memoryUsage.rss());
+    const page = () => this.requests.meter.text(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, page, log);
     this.onPace();
     this.reloadTimer = setInterval(() => void this.reload(), RELOAD_MS);
   }
 
+  /** Hands over leadership and stops. Resolves within `STOP_MS`, even if the printer, the network or the disk hangs. */
   stop(): Promise<void> {
     this.stopping ??= this.stopInTime();
     return this.stopping;

@@ -1,13 +1,25 @@
+import { z } from 'zod';
 import type { Ballot, Slot } from '../../shared/ballot';
+import { ballotSchema } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import type { Value } from './values';
+import { valueSchema } from './values';
 
-/** One applied entry of the log, with what came of it. */
+/** An applied entry of the log, with the result of each command. */
 export interface AppliedEntry {
   readonly slot: Slot;
   readonly ballot: Ballot;
   readonly value: Value;
   readonly results: readonly CommandResult[];
-  /** Chained state hash after it. */
+  /** The state hash after this entry. */
   readonly hash: string;
 }
+
+/** Checks only the outline of the results. The caller must check the chain of hashes, which covers them. */
+export const appliedEntrySchema = z.strictObject({
+  slot: z.int().min(1),
+  ballot: ballotSchema,
+  value: valueSchema,
+  results: z.array(z.record(z.string(), z.unknown())),
+  hash: z.string().length(64),
+}) as z.ZodType as z.ZodType<AppliedEntry>;

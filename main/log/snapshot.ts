@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { clerkNameSchema, permissionsSchema, pinHashSchema } from '../../shared/domain/clerks';
+import { clerkRecordSchema } from '../../shared/domain/clerks';
 import { holdSchema } from '../../shared/domain/events';
 import { centsSchema } from '../../shared/domain/payment';
 import { reservesSchema } from '../../shared/domain/reserves';
-import { categorySchema, eventSchema, localitySchema, nameIdSchema } from '../../shared/domain/site';
+import { categorySchema, eventSchema, localitySchema } from '../../shared/domain/site';
 import type * as paxos from '../paxos';
-import { memberSchema, type Shop } from './values';
+import { memberSchema, type Shop, SNAPSHOT_PART_KINDS } from './values';
 
 export { governsFrom, type MembershipEntry, SNAPSHOT_PART_BYTES, toMembershipEntry } from '../paxos';
 
@@ -33,34 +33,42 @@ const openShiftSchema = z.strictObject({
   }),
 });
 export type OpenShift = z.infer<typeof openShiftSchema>;
+const countSchema = z.int().min(1).optional();
+
+/** The tickets of one event. `Pool` describes the fields. An optional one is left out if it is zero, false or empty. */
+const poolSchema = z.strictObject({
+  spec: eventSchema.extend({
+    /** In the order in which they were added. One that is no longer sold is kept as retired, because old sales refer to it by index. */
+    categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
+  }),
+  open: z.boolean(),
+  /** `ended` if sales have ended automatically, and `reopened` if a manager has opened them again since. */
+  past: z.enum(['ended', 'reopened']).optional(),
+  cancelled: z.literal(true).optional(),
+  free: z.array(z.tuple([z.int().min(1), z.int().min(1)]).readonly()),
+  taken: z.array(z.int().min(0)),
+  inside: countSchema,
+  heldBack: countSchema,
+  downward: z.literal(true).optional(),
+  holds: z.array(holdSchema).readonly().optional(),
+  lent: countSchema,
+  /** How many tickets were left when the reserves were recalled, and the log's time then. */
+  recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0) }).optional(),
+  soldTwice: z.array(z.int().min(1)).optional(),
+});
+export type PoolState = z.infer<typeof poolSchema>;
+
 /** The head of a snapshot has everything except the tables. */
 export const snapshotHeadSchema = z.strictObject({
   format: z.int(),
   slot: z.int().min(1),
+  /** The log's time, in ms since 1970. */
   time: z.int().min(0),
   hash: z.string().length(64),
+  /** The version of commands that the log may contain. */
   version: z.int().min(1),
   locality: localitySchema,
-  pools: z.array(
-    z.strictObject({
-      spec: eventSchema.extend({
-        /** In the order of their creation: sales refer to them by index. */
-        categories: z.array(categorySchema.extend({ retired: z.literal(true).optional() })).min(1),
-      }),
-      open: z.boolean(),
-      past: z.enum(['ended', 'reopened']).optional(),
-      cancelled: z.literal(true).optional(),
-      free: z.array(z.tuple([z.int().min(1), z.int().min(1)])),
-      taken: z.array(z.int().min(0)),
-      inside: z.int().min(1).optional(),
-      heldBack: z.int().min(1).optional(),
-      downward: z.literal(true).optional(),
-      holds: z.array(holdSchema).optional(),
-      lent: z.int().min(1).optional(),
-      recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0) }).optional(),
-      soldTwice: z.array(z.int().min(1)).optional(),
-    }),
-  ),
+  pools: z.array(poolSchema),
   membership: z
     .array(
       z.strictObject({
@@ -72,21 +80,13 @@ export const snapshotHeadSchema = z.strictObject({
       }),
     )
     .min(1),
-  clerks: z.array(
-    z.strictObject({ id: nameIdSchema, name: clerkNameSchema, permissions: permissionsSchema, active: z.boolean(), pin: pinHashSchema }),
-  ),
+  clerks: z.array(clerkRecordSchema),
   openShifts: z.array(openShiftSchema),
   /** Number of the newest shift. */
   lastShift: rowSchema,
   /** Both are absent until a site uses reserves. */
   reserves: reservesSchema.optional(),
   reportedSince: z.array(z.tuple([z.int().min(1), byPaymentSchema])).optional(),
-  firstRows: z.strictObject({
-    sales: rowSchema,
-    undone: rowSchema,
-    admissions: rowSchema,
-    shifts: rowSchema,
-    lasting: rowSchema,
-    refusals: rowSchema,
-  }),
+  /** The number of the oldest row in each table. */
+  firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),
 });

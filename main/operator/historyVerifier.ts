@@ -1,7 +1,7 @@
-import { z } from 'zod';
-import type { LogEntryView } from '../../shared/api/log';
-import { ballotSchema, type Slot } from '../../shared/ballot';
+import type { SaleView } from '../../shared/api/service';
+import type { Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
+import type { VoidResult } from '../../shared/commands/void';
 import { heldIn } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
@@ -9,8 +9,9 @@ import { entryLine } from '../client/format';
 import { canonicalJson } from '../hash';
 import { logEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
-import { valueSchema } from '../log/values';
+import { appliedEntrySchema } from '../log/appliedEntry';
 import { chainHash, FIRST_HASH, Tickets } from '../tickets';
+import { withoutMessage } from '../tickets/hashChain';
 import { planImports, unreportedIn } from './offlineSales';
 
 /** The first wrong entry of a history. */
@@ -47,14 +48,6 @@ export interface Totals {
   readonly currency: string;
 }
 
-const entrySchema = z.strictObject({
-  slot: z.int().min(1),
-  ballot: ballotSchema,
-  value: valueSchema,
-  results: z.array(z.record(z.string(), z.unknown())),
-  hash: z.string().length(64),
-});
-
 /**
  * Verifies a history entry by entry. Each must follow from the one before by the chain of hashes, and applying the log from slot 1 must
  * give the same results. Somebody who changes an entry would have to compute all later hashes again. That is found by comparing with a
@@ -76,9 +69,9 @@ export class HistoryVerifier {
 
   /** Checks the next entry, and returns what is wrong with it, or null. After a finding, the verifier must not be given more entries. */
   verify(input: unknown): Finding | null {
-    const parsed = entrySchema.safeParse(input);
+    const parsed = appliedEntrySchema.safeParse(input);
     if (!parsed.success) return this.finding(input, 'this is not an entry of a log');
-    const entry = parsed.data as unknown as AppliedEntry;
+    const entry = parsed.data;
     if (entry.slot !== this.next) return this.finding(input, `slot ${entry.slot} is in the place of slot ${this.next}`);
     const { slot, value, results } = entry;
     if (chainHash(this.hash, slot, value, results) !== entry.hash)
@@ -89,7 +82,9 @@ export class HistoryVerifier {
     } catch (error) {
       return this.finding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
-    const mismatch = results.findIndex((result, index) => canonicalJson(hashedPart(result)) !== canonicalJson(hashedPart(computed[index])));
+    const mismatch = results.findIndex(
+      (result, index) => canonicalJson(withoutMessage(result)) !== canonicalJson(withoutMessage(computed[index])),
+    );
     if (mismatch !== -1 || results.length !== computed.length)
       return this.finding(
         entry,
@@ -156,13 +151,7 @@ export class HistoryVerifier {
     if (isReport) for (const note of result.notes) if (note.kind === 'replaced') this.addRefund(this.tickets.sale(note.other)!);
   }
 
-  private addRefund({
-    items,
-    total,
-  }: {
-    readonly items: readonly { readonly tickets: readonly number[] }[];
-    readonly total: number;
-  }): void {
+  private addRefund({ items, total }: SaleView | VoidResult): void {
     this.returned += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
     this.givenBack += total;
   }
@@ -172,17 +161,10 @@ export class HistoryVerifier {
   }
 }
 
-/** The hashed part of a result: all but its message. */
-function hashedPart(result: CommandResult | undefined): unknown {
-  if (result === undefined || result.ok) return result;
-  const { said: _, ...rest } = result;
-  return { ...rest, message: '' };
-}
-
 /** Formats an entry as one line, as `show` does, or as JSON if it is invalid. */
 export function formatEntry(entry: unknown, currency: string): string {
   try {
-    return entryLine(logEntryView(entry as AppliedEntry) as LogEntryView, currency);
+    return entryLine(logEntryView(entry as AppliedEntry), currency);
   } catch {
     return JSON.stringify(entry)?.slice(0, 1_000) ?? String(entry);
   }

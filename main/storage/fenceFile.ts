@@ -1,18 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { FENCE_KINDS, type FencesByKind } from '../../shared/domain/fences';
-import { localized, MESSAGE_CODES } from '../../shared/i18n/messages';
+import { FENCE_KINDS, type FencesByKind, fenceSchema } from '../../shared/domain/fences';
+import { localized } from '../../shared/i18n/messages';
 import { ioError } from './errors';
 import { fileSize, writeDurably } from './files';
 
 const FILE = 'fences.json';
 
-const fenceSchema = z.object({
-  reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
-  removedFrom: z.int().optional(),
-  liftedAt: z.int().optional(),
-});
 const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 
 /** Reads the fences in a data folder. A damaged file counts as a fence. @throws the system's error if the file can't be read */

@@ -1,5 +1,4 @@
-export { Archive } from './archive';
-export { readArchive } from './archiveReader';
+export { Archive, readArchive } from './archive';
 export { StorageError, type StorageFault } from './errors';
 export { readFences, writeFences } from './fenceFile';
 export { readLedger } from './ledgerFile';

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { chmod, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { type Ballot, compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
@@ -23,7 +23,6 @@ import {
   JournalReader,
   recordSlot,
   SEGMENT_NAME,
-  type SegmentInfo,
   Summary,
   segmentFile,
 } from './journal';
@@ -52,41 +51,24 @@ export interface StoreOptions extends JournalOwner {
   readonly marksFolder: string;
 }
 
-interface Opened {
-  readonly incarnation: Incarnation;
-  readonly records: readonly JournalRecord[];
-  readonly summary: Summary;
-  readonly segment: DataFile;
-  readonly segments: SegmentInfo[];
-  readonly lastId: number;
-  readonly notes: readonly string[];
+/** The open files of a data folder, apart from the journal. */
+interface Files {
+  readonly lock: Lock;
   readonly snapshots: SnapshotFolder;
-  readonly snapshot: Snapshot | null;
   readonly archive: Archive;
   readonly highWaterMark: HighWaterMark;
-  readonly ledgerFile: LedgerFile;
-  readonly ledger: readonly LedgerRecord[];
-  /** The highest promise in the deleted segments. */
-  readonly promisedBefore: Ballot;
-  readonly rejoins: boolean;
+  readonly ledger: LedgerFile;
 }
+
+/** The journal's segments, oldest first. `lastSegment` is open for appending, and `lastId` is the number of its last record. */
+type Journal = Pick<JournalReader, 'summary' | 'segments' | 'lastId'> & { lastSegment: DataFile };
 
 /** One kiosk's data folder: journal, snapshots, archive and ledger. */
 export class Store {
-  /** Messages that describe what was repaired when the folder was opened. */
-  readonly notes: readonly string[];
   readonly incarnation: Incarnation;
   /** True if this kiosk's earlier data were lost or quarantined. It may then join a site, but not bootstrap one. */
   readonly rejoins: boolean;
   readonly archive: Archive;
-  private persisted: PersistedState | null;
-  private readonly snapshots: SnapshotFolder;
-  private readonly segments: SegmentInfo[];
-  private readonly summary: Summary;
-  private readonly highWaterMark: HighWaterMark;
-  private readonly ledgerFile: LedgerFile;
-  private segment: DataFile;
-  private lastId: number;
   private snapshotSlot: Slot;
   private failed: StorageError | null = null;
   private hasSales = false;
@@ -94,22 +76,17 @@ export class Store {
   /** @internal Use Store.open. */
   constructor(
     private readonly options: StoreOptions,
-    private readonly lock: Lock,
-    opened: Opened,
+    head: Head,
+    private readonly journal: Journal,
+    private readonly files: Files,
+    private persisted: PersistedState | null,
+    /** Messages that describe what was repaired when the folder was opened. */
+    readonly notes: readonly string[],
   ) {
-    this.incarnation = opened.incarnation;
-    this.notes = opened.notes;
-    this.rejoins = opened.rejoins;
-    this.archive = opened.archive;
-    this.snapshots = opened.snapshots;
-    this.persisted = { snapshot: opened.snapshot, promised: opened.promisedBefore, records: opened.records, ledger: opened.ledger };
-    this.ledgerFile = opened.ledgerFile;
-    this.summary = opened.summary;
-    this.highWaterMark = opened.highWaterMark;
-    this.segment = opened.segment;
-    this.segments = opened.segments;
-    this.lastId = opened.lastId;
-    this.snapshotSlot = opened.snapshot?.slot ?? 0;
+    this.incarnation = head.incarnation;
+    this.rejoins = head.rejoins;
+    this.archive = files.archive;
+    this.snapshotSlot = persisted?.snapshot?.slot ?? 0;
   }
 
   /** Returns the state that earlier runs persisted, and drops the store's reference to it. @throws InvariantError on a second call */
@@ -132,10 +109,10 @@ export class Store {
   async append(records: readonly JournalRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
-      if (this.segment.lines >= SEGMENT_RECORDS || this.segment.bytes >= SEGMENT_BYTES) await this.rotate();
-      await appendToLog(this.segment, this.documents(records));
+      if (this.journal.lastSegment.lines >= SEGMENT_RECORDS || this.journal.lastSegment.bytes >= SEGMENT_BYTES) await this.rotate();
+      await appendToLog(this.journal.lastSegment, this.documents(records));
       this.track(records);
-      this.highWaterMark.raise(this.lastId);
+      this.files.highWaterMark.raise(this.journal.lastId);
       if (!this.hasSales && records.some(allocatesTickets)) {
         this.hasSales = true;
         await recordHasSales(this.options.marksFolder, this.options.folder, this.options.uid);
@@ -150,7 +127,7 @@ export class Store {
   async record(records: readonly LedgerRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
-      await this.ledgerFile.append(records);
+      await this.files.ledger.append(records);
     } catch (error) {
       this.failed ??= ioError('write', (error as NodeJS.ErrnoException).path ?? this.options.folder, error);
       throw this.failed;
@@ -162,7 +139,7 @@ export class Store {
     if (this.failed !== null) throw this.failed;
     try {
       await this.archive.sync();
-      await this.snapshots.save(snapshot);
+      await this.files.snapshots.save(snapshot);
       this.snapshotSlot = snapshot.slot;
     } catch (error) {
       this.failed ??= ioError('snapshot', this.options.folder, error);
@@ -178,11 +155,11 @@ export class Store {
   async checkpoint(records: readonly JournalRecord[]): Promise<void> {
     if (this.failed !== null) throw this.failed;
     try {
-      const needed = this.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
-      const first = needed ?? this.segments.at(-1)!.number + 1;
+      const needed = this.journal.segments.find(({ highest }) => highest > this.snapshotSlot)?.number;
+      const first = needed ?? this.journal.segments.at(-1)!.number + 1;
       await this.rotate(first, records);
-      this.highWaterMark.raise(this.lastId);
-      while (this.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.segments.shift()!.number));
+      this.files.highWaterMark.raise(this.journal.lastId);
+      while (this.journal.segments[0]!.number < first) await rm(segmentFile(this.options.folder, this.journal.segments.shift()!.number));
       await syncFolder(this.options.folder);
     } catch (error) {
       this.failed ??= ioError('journal', this.options.folder, error);
@@ -192,48 +169,46 @@ export class Store {
 
   async close(): Promise<void> {
     await this.archive.close();
-    await this.segment.close();
-    await this.ledgerFile.close();
-    await this.highWaterMark.close();
-    await this.lock.release();
+    await this.journal.lastSegment.close();
+    await this.files.ledger.close();
+    await this.files.highWaterMark.close();
+    await this.files.lock.release();
   }
 
   private documents(records: readonly JournalRecord[]): Document[] {
     return records.map((record) => {
-      this.lastId += 1;
-      return { _id: this.lastId, r: record };
+      this.journal.lastId += 1;
+      return { _id: this.journal.lastId, r: record };
     });
   }
 
   private track(records: readonly JournalRecord[]): void {
-    const segment = this.segments.at(-1)!;
+    const segment = this.journal.segments.at(-1)!;
     for (const record of records) {
-      this.summary.add(record);
+      this.journal.summary.add(record);
       segment.highest = Math.max(segment.highest, recordSlot(record));
     }
   }
 
   /** Starts a new segment. `first` is the number of the oldest segment that is still needed. */
-  private async rotate(first = this.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
-    const number = this.segments.at(-1)!.number + 1;
+  private async rotate(first = this.journal.segments[0]!.number, records: readonly JournalRecord[] = []): Promise<void> {
+    const number = this.journal.segments.at(-1)!.number + 1;
     const head: Head = {
       version: JOURNAL_VERSION,
       kiosk: this.options.kiosk,
       uid: this.options.uid,
       incarnation: this.incarnation,
-      promised: this.summary.promised,
-      signed: this.summary.signed,
-      chosen: this.summary.chosen,
-      last: this.lastId,
+      ...this.journal.summary,
+      last: this.journal.lastId,
       snapshot: this.snapshotSlot,
       first,
       rejoins: this.rejoins,
     };
-    const headId = this.lastId + 1;
-    this.lastId = headId;
-    const old = this.segment;
-    this.segment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.documents(records)]);
-    this.segments.push({ number, highest: 0 });
+    const headId = this.journal.lastId + 1;
+    this.journal.lastId = headId;
+    const old = this.journal.lastSegment;
+    this.journal.lastSegment = await createSegment(this.options, number, [{ _id: headId, h: head }, ...this.documents(records)]);
+    this.journal.segments.push({ number, highest: 0 });
     this.track(records);
     await old.close();
   }
@@ -353,23 +328,14 @@ async function restore(options: StoreOptions, lock: Lock, notes: string[]): Prom
   // Write the marker after the journal is durable: a marker without a journal means that data were lost.
   if (owner?.origin !== 'original' || !owner.hasAnchor) await writeMarker(options, head.incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, folder, head.incarnation, lastId);
-  const store = new Store(options, lock, {
-    incarnation: head.incarnation,
-    records: [...records, ...applied],
-    summary,
-    segment: reader.lastSegment!,
-    segments,
-    lastId,
+  const store = new Store(
+    options,
+    head,
+    { summary, segments, lastId, lastSegment: reader.lastSegment! },
+    { lock, snapshots, archive, highWaterMark, ledger: ledgerFile },
+    { snapshot, promised: promisedBefore, records: [...records, ...applied], ledger },
     notes,
-    snapshots,
-    snapshot,
-    archive,
-    highWaterMark,
-    ledgerFile,
-    ledger,
-    promisedBefore,
-    rejoins: head.rejoins,
-  });
+  );
   if (applied.length > 0) await store.append(applied);
   return store;
 }
@@ -411,9 +377,7 @@ async function begin(
     kiosk: options.kiosk,
     uid: options.uid,
     incarnation,
-    promised: ZERO_BALLOT,
-    signed: null,
-    chosen: 0,
+    ...new Summary(),
     last: 0,
     snapshot: 0,
     first: 1,
@@ -425,23 +389,9 @@ async function begin(
   const segment = await createSegment(options, 1, [{ _id: 1, h: head }]);
   await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
-  return new Store(options, lock, {
-    incarnation,
-    records: [],
-    summary: new Summary(),
-    segment,
-    segments: [{ number: 1, highest: 0 }],
-    lastId: 1,
-    notes: how.notes,
-    snapshots,
-    snapshot: null,
-    archive,
-    highWaterMark,
-    ledgerFile: new LedgerFile(options, incarnation),
-    ledger: [],
-    promisedBefore: ZERO_BALLOT,
-    rejoins: how.rejoins,
-  });
+  const journal = { summary: new Summary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
+  const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
+  return new Store(options, head, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, how.notes);
 }
 
 /** Quarantines the data and begins a new incarnation. If the site is already open, the kiosk does not vote until it is readmitted. */
@@ -463,7 +413,6 @@ function allocatesTickets(record: JournalRecord): boolean {
 }
 
 interface Marker {
-  readonly incarnation: string;
   readonly origin: Awaited<ReturnType<typeof checkOrigin>>;
   readonly hasAnchor: boolean;
 }
@@ -479,7 +428,7 @@ async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: In
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
   if ((await fileSize(file)) === null) return null;
-  let owner: { kiosk?: unknown; uid?: unknown; incarnation?: unknown } & Origin;
+  let owner: { kiosk?: unknown; uid?: unknown } & Origin;
   try {
     owner = JSON.parse(await readFile(file, 'utf8')) as typeof owner;
   } catch (error) {
@@ -487,7 +436,7 @@ async function readMarker(options: StoreOptions): Promise<Marker | null> {
     throw new StorageError('damaged', `the file ${file} is damaged`);
   }
   checkOwner(options, Number(owner.kiosk), String(owner.uid));
-  return { incarnation: String(owner.incarnation), origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
+  return { origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
 }
 
 /**

@@ -7,7 +7,7 @@ import type { EventAction } from '../../shared/commands/event';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
-import type { Gate } from '../../shared/domain/gate';
+import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
 import { batch, bootstrap, buy, event } from './fixtures';
 import { Tickets } from './index';

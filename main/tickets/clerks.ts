@@ -12,7 +12,7 @@ export class Clerks {
   }
 
   /** Returns all clerks in the order in which they were added. */
-  all(): readonly Clerk[] {
+  all(): Clerk[] {
     return [...this.byId.values()];
   }
 

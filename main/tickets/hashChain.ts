@@ -12,8 +12,8 @@ export function chainHash(before: string, slot: Slot, value: Value, results: rea
 }
 
 /** Results are hashed without their message, so that versions with other texts have the same hash. */
-function withoutMessage(result: CommandResult): unknown {
-  if (result.ok) return result;
+export function withoutMessage(result: CommandResult | undefined): unknown {
+  if (result === undefined || result.ok) return result;
   const { said: _, ...rest } = result;
   return { ...rest, message: '' };
 }

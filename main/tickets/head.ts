@@ -1,46 +1,19 @@
-import type { Slot } from '../../shared/ballot';
-import type { Clerk } from '../../shared/domain/clerks';
-import type { ReservesState } from '../../shared/domain/reserves';
-import type { SumsByKind } from '../../shared/domain/shifts';
+
 import { describeIssue, type Locality } from '../../shared/domain/site';
 import { InvariantError, invariant } from '../../shared/invariant';
-import {
-  type MembershipEntry,
-  type OpenShift,
-  SNAPSHOT_PART_BYTES,
-  type Snapshot,
-  type SnapshotPart,
-  snapshotHeadSchema,
-} from '../log/snapshot';
+import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeadSchema } from '../log/snapshot';
 import type { SnapshotPartKind } from '../log/values';
-import type { PoolState } from './pool';
 
 /** The version of the commands in a log that has no version entry. */
 export const FIRST_VERSION = 1;
 /** Version of the snapshot's format. */
 const SNAPSHOT_VERSION = 1;
 
-export interface SnapshotHead {
-  readonly slot: Slot;
-  /** The log's time, in ms since 1970. */
-  readonly time: number;
-  readonly hash: string;
-  /** Version of the commands that the log may contain. */
-  readonly version: number;
-  /** Null before slot 1. */
+/** The state apart from the tables. Its locality is null only before slot 1, of which there is no snapshot. */
+export type SnapshotHead = Omit<ReturnType<typeof snapshotHeadSchema.parse>, 'format' | 'locality' | 'membership'> & {
   readonly locality: Locality | null;
-  readonly pools: readonly PoolState[];
   readonly membership: readonly MembershipEntry[];
-  readonly clerks: readonly Clerk[];
-  readonly openShifts: readonly OpenShift[];
-  /** Number of the newest shift. */
-  readonly lastShift: number;
-  /** This field and the next are absent until the site uses reserves. */
-  readonly reserves?: ReservesState | undefined;
-  readonly reportedSince?: readonly (readonly [shift: number, sums: SumsByKind])[] | undefined;
-  /** Number of the oldest row in each table. */
-  readonly firstRows: Readonly<Record<TableKind, number>>;
-}
+};
 
 /** A table whose rows are stored in the parts of a snapshot. */
 export type TableKind = Exclude<SnapshotPartKind, 'head'>;
@@ -56,13 +29,8 @@ export function packHead(head: SnapshotHead): SnapshotPart[] {
 /** @throws InvariantError if the head is invalid */
 export function unpackHead(snapshot: Snapshot): SnapshotHead {
   const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
-  const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
-  let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
-  }
-  const { format, ...head } = parse(new TextDecoder().decode(bytes));
+  const decoder = new TextDecoder();
+  const { format, ...head } = parse(pieces.map((bytes) => decoder.decode(bytes, { stream: true })).join(''));
   invariant(format === SNAPSHOT_VERSION, `the snapshot of slot ${head.slot} has format ${format}: update this kiosk`);
   invariant(
     head.slot === snapshot.slot && head.hash === snapshot.hash,

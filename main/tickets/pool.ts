@@ -1,8 +1,9 @@
 import type { HeldBack } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { byDate, type EventTimes, isOver, salesEndTime } from '../../shared/domain/eventTimes';
-import type { CategorySpec, EventSpec } from '../../shared/domain/site';
+import type { CategorySpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
+import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
 /** A reserve gets at most 1/SHARES of the available tickets, so reserves shrink as the event sells out. */
@@ -11,50 +12,15 @@ const SHARES = 8;
 /** A recall ends after this time. By then its buyer may have given up, and the kiosks need reserves again for the next outage. */
 const RECALLED_MS = 60_000;
 
-/** How many tickets were left when the reserves were recalled, and the log's time. */
-interface Recall {
-  readonly left: number;
-  readonly at: number;
-}
-
 /** Consecutive numbers: the first one, and how many. */
 export type Range = readonly [first: number, count: number];
 
-/** A category that is no longer sold is kept as retired, because old sales refer to it. */
-export interface Category extends CategorySpec {
-  readonly retired?: true | undefined;
-}
-
-/** An event with its current settings. */
-export interface PoolSpec extends Omit<EventSpec, 'categories'> {
-  /** The categories in the order in which they were added. None is ever removed. */
-  readonly categories: readonly Category[];
-}
+/** An event with its current settings, including its retired categories. */
+export type PoolSpec = PoolState['spec'];
+type Category = PoolSpec['categories'][number];
 
 /** New times of an event. Null removes one. */
 type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
-
-/** A pool as it is stored in a snapshot. */
-export interface PoolState {
-  readonly spec: PoolSpec;
-  readonly open: boolean;
-  /** `ended` if sales have ended automatically, and `reopened` if a manager has opened them again since. */
-  readonly past?: 'ended' | 'reopened' | undefined;
-  readonly cancelled?: true | undefined;
-  readonly free: readonly Range[];
-  /** Number of sold tickets in each category. */
-  readonly taken: readonly number[];
-  /** Number of held-back tickets; undefined for none. */
-  readonly heldBack?: number | undefined;
-  readonly inside?: number | undefined;
-  readonly downward?: true | undefined;
-  /** The current holds, or undefined if there are none. */
-  readonly holds?: readonly Hold[] | undefined;
-  /** This field and the following ones are described in `Pool`. They are undefined if they are zero or empty. */
-  readonly lent?: number | undefined;
-  readonly recalled?: Recall | undefined;
-  readonly soldTwice?: readonly number[] | undefined;
-}
 
 /**
  * The tickets of one event, numbered from 1 to its capacity. The lowest free number is sold first. Each recovery reverses the direction, so
@@ -68,7 +34,7 @@ export class Pool {
   heldBack = 0;
   /** How many numbers are in open reserves. `Reserves` knows which. */
   lent = 0;
-  private recalled: Recall | null = null;
+  private recalled: NonNullable<PoolState['recalled']> | null = null;
   /** Numbers that are on two valid tickets because of a wrong write-off. The first refund of such a number does not free it. */
   private soldTwice: number[] = [];
   private downward = false;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Gate } from '../../shared/domain/gate';
+import type { Gate } from '../../shared/domain/eventTimes';
 import { type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
 import { batch, bootstrap, event } from './fixtures';

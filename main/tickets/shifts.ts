@@ -53,7 +53,7 @@ export class Shifts {
     return this.last;
   }
 
-  get openShifts(): readonly OpenShift[] {
+  get openShifts(): OpenShift[] {
     return [...this.open.values()];
   }
 

@@ -1,7 +1,7 @@
 import type { KioskView } from '../../shared/api/service';
 import { dayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { isOnDay } from '../../shared/domain/gate';
+import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { ALL, eventOptions, Picker } from '../features/Picker';
 import { messages } from '../messages';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Gate } from '../domain/gate';
+import type { Gate } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
-import type { LoggedDefinition } from './definition';
-import { type Applied, logView } from './definition';
+import { type Applied, type Definition, type LoggedDefinition, logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
 import { CHANGING_OPTIONS, kioskAndAddress, ParseError, requestOptions, split, unexpectedWord } from './parsing';
 import { quoted } from './typedText';
@@ -27,7 +26,7 @@ const changeSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('address'), kiosk: kioskIdSchema, host: hostSchema, port: portSchema }),
 ]);
 
-export const kioskFields = { kiosk: kioskIdSchema, host: hostSchema.optional(), port: portSchema.optional() };
+const kioskFields = { kiosk: kioskIdSchema, host: hostSchema.optional(), port: portSchema.optional() };
 const request = z.strictObject({ op: z.literal('change'), change: z.enum(CHANGES), ...kioskFields, ...requestFields });
 const command = z.strictObject({
   op: z.literal('change'),
@@ -84,3 +83,25 @@ export const change = {
     commandText: ({ change }) => `change ${change}`,
   }),
 } as const satisfies LoggedDefinition;
+
+const addRequest = z.strictObject({ op: z.literal('add_kiosk'), ...kioskFields, ...requestFields });
+
+export type AddKioskRequest = z.infer<typeof addRequest>;
+
+/** The same as `change add`. */
+export const addKiosk = {
+  op: 'add_kiosk',
+  permission: 'kiosks',
+  request: addRequest,
+  help: [
+    {
+      use: 'add_kiosk <kiosk_id> [host:port] [--id ID] [--timeout MS]',
+      does: 'vote a running kiosk in, with progress; change remove takes it back',
+    },
+  ],
+  parse(words): AddKioskRequest {
+    const { positional, options } = split(words, CHANGING_OPTIONS);
+    return { op: 'add_kiosk', ...kioskAndAddress('add_kiosk', positional), ...requestOptions(options) };
+  },
+  formatResponse: change.formatResponse,
+} as const satisfies Definition;

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { addKiosk } from './addKiosk';
 import { admit } from './admit';
 import { buy } from './buy';
 import { cancel } from './cancel';
-import { change } from './change';
+import { addKiosk, change } from './change';
 import { clerk } from './clerk';
 import { confirm } from './confirm';
 import { exit, help, stop } from './control';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { PERMISSIONS, type Permission } from '../constants';
+import { PERMISSIONS } from '../constants';
 import { nameIdSchema } from './site';
 
 /** The clerk name of the command-line client's user, who owns the process, may do everything, and needs neither a PIN nor a shift. */
@@ -23,14 +23,15 @@ export const pinHashSchema = z.strictObject({
 export type PinHash = z.infer<typeof pinHashSchema>;
 
 /** A clerk in the replicated state. */
-export interface Clerk {
-  readonly id: string;
-  readonly name: string;
-  readonly permissions: readonly Permission[];
+export const clerkRecordSchema = z.strictObject({
+  id: nameIdSchema,
+  name: clerkNameSchema,
+  permissions: permissionsSchema.readonly(),
   /** False for a former clerk, who can't sign in. Old sales still refer to them. */
-  readonly active: boolean;
-  readonly pin: PinHash;
-}
+  active: z.boolean(),
+  pin: pinHashSchema,
+});
+export type Clerk = Readonly<z.infer<typeof clerkRecordSchema>>;
 
 /** A clerk without the PIN, for screens. */
 export type ClerkView = Omit<Clerk, 'pin'>;

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { byDate, type EventTimes, eventPhase, isOver, salesEndTime } from './eventTimes';
-import { isOnDay } from './gate';
+import { byDate, type EventTimes, eventPhase, isOnDay, isOver, salesEndTime } from './eventTimes';
 
 const starts = '2026-12-18T19:00:00-08:00';
 const at = (time: string) => Date.parse(`2026-12-${time}-08:00`);

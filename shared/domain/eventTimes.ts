@@ -1,3 +1,5 @@
+import type { Day } from './day';
+
 // This file must not import schemas, because the page loads it at start-up.
 
 const HOUR_MS = 60 * 60 * 1_000;
@@ -17,10 +19,8 @@ export interface EventTimes {
 /** The phase of an event. It is `upcoming` while it is not on sale and its doors have not opened. */
 export type Phase = 'upcoming' | 'on_sale' | 'doors_open' | 'started' | 'over' | 'cancelled';
 
-/** Converts an ISO 8601 time to ms since 1970. */
-export function parseTime(time: string): number {
-  return Date.parse(time);
-}
+/** Converts an ISO 8601 time to ms since 1970, for code in which lint forbids `Date`. */
+export const parseTime = Date.parse;
 
 /** Returns when an event ends, in ms since 1970, or null if it has no date. */
 export function eventEnd({ starts, ends }: EventTimes): number | null {
@@ -35,7 +35,7 @@ export function salesEndTime(event: EventTimes): number | null {
 
 /** When its doors open, in ms since 1970; null without a start. */
 export function doorsOpenTime({ starts }: EventTimes): number | null {
-  return starts === undefined ? null : parseTime(starts) - DOORS_MS;
+  return starts === undefined ? null : Date.parse(starts) - DOORS_MS;
 }
 
 /** Reports whether an event is over at `now`, which is in ms since 1970. */
@@ -59,4 +59,17 @@ export function byDate<E extends EventTimes>(events: readonly E[], now: number):
   const place = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
   const start = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
   return [...events].sort((a, b) => place(a) - place(b) || (place(a) === 2 ? start(b) - start(a) : start(a) - start(b)));
+}
+
+/** What a gate admits: the event with this id, or all events of a day. */
+export type Gate = string | Day;
+
+/**
+ * Reports whether an event takes place on a day. That includes an event whose doors open before midnight, and one that began the day before
+ * and is still running. An event without a start time takes place every day until it ends. `now` is in ms since 1970.
+ */
+export function isOnDay(event: EventTimes, { from, to }: Day, now: number): boolean {
+  const doors = doorsOpenTime(event);
+  if (doors === null) return !isOver(event, now);
+  return doors < to && (Date.parse(event.starts!) >= from || !isOver(event, now));
 }

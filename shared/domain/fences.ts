@@ -1,14 +1,16 @@
-import type { LocalizedMessage } from '../i18n/messages';
+import { z } from 'zod';
+import { MESSAGE_CODES } from '../i18n/messages';
 
 /** A reason not to sell that a kiosk has learned outside its log, for example from a handshake. It is kept in the data folder. */
-export interface Fence {
+export const fenceSchema = z.object({
   /** What the kiosk tells its clerk. A removal has `removedFrom` instead. */
-  readonly reason?: LocalizedMessage | undefined;
+  reason: z.object({ code: z.enum(MESSAGE_CODES), values: z.array(z.unknown()).readonly() }).optional(),
   /** The slot from which the removal of this kiosk is in force. */
-  readonly removedFrom?: number | undefined;
+  removedFrom: z.int().optional(),
   /** The site's last chosen slot when the fence was lifted. */
-  readonly liftedAt?: number | undefined;
-}
+  liftedAt: z.int().optional(),
+});
+export type Fence = Readonly<z.infer<typeof fenceSchema>>;
 
 export const FENCE_KINDS = ['removed', 'revoked', 'other_log', 'newer_generation', 'states_differ', 'unreadable'] as const;
 

@@ -3,7 +3,7 @@ import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit'
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
 import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
 import { dayRange } from '../../../shared/domain/day';
-import type { Gate } from '../../../shared/domain/gate';
+import type { Gate } from '../../../shared/domain/eventTimes';
 import { localized, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { currentLocality } from '../../status/status';
 import { reserveOfSale } from '../../tickets';

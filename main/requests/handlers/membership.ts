@@ -1,7 +1,6 @@
 import type { ProgressResponse, Response } from '../../../shared/api/responses';
 import type { Slot } from '../../../shared/ballot';
-import type { AddKioskRequest } from '../../../shared/commands/addKiosk';
-import type { Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../../../shared/commands/change';
+import type { AddKioskRequest, Change, ChangeCommand, ChangeRequest, ChangeResponse } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import type { EngineView } from '../../engine';

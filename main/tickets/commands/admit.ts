@@ -1,6 +1,6 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
-import { isOnDay } from '../../../shared/domain/gate';
+import { isOnDay } from '../../../shared/domain/eventTimes';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';

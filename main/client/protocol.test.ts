@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LineReader } from './lines';
+import { LineReader } from './protocol';
 
 function read(chunks: readonly Buffer[], maxBytes = 1_000): { lines: string[]; tooLong: number } {
   const lines: string[] = [];
