@@ -70,7 +70,8 @@ export class Rows {
   set(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);
     if (chunk.shared) {
-      chunk.bytes = chunk.bytes.slice();
+      // A snapshot from the disk consists of Buffers, whose `slice` would not copy.
+      chunk.bytes = new Uint8Array(chunk.bytes);
       chunk.view = toDataView(chunk.bytes);
       chunk.shared = false;
     }

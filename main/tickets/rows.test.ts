@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { Rows } from './rows';
+
+it('never changes the snapshot that it was restored from, even if that was read into Buffers', () => {
+  // Two chunks with one row each: its length in two bytes, and then its only byte.
+  const chunks = [Buffer.from([0, 1, 7]), Buffer.from([0, 1, 8])];
+  const rows = Rows.restore(chunks, 0);
+  rows.set(0, 0, 1);
+  rows.set(1, 0, 2);
+  expect(rows.freeze().map((chunk) => chunk[2])).toEqual([1, 2]);
+  expect(chunks.map((chunk) => chunk[2])).toEqual([7, 8]);
+});
