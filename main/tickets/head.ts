@@ -1,4 +1,3 @@
-
 import { describeIssue, type Locality } from '../../shared/domain/site';
 import { InvariantError, invariant } from '../../shared/invariant';
 import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeadSchema } from '../log/snapshot';
