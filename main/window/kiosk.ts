@@ -148,7 +148,7 @@ export function watchSleep(slept: () => void): void {
 
 /** Returns the functions with which the kiosk's thread prints and opens files. */
 function createDesktop({ window }: KioskWindow) {
-  const printPage = new HiddenPage();
+  const printPage = new HiddenPage(true);
   const spooler: Spooler = new SystemSpooler(new HiddenPage(), new HiddenPage());
   return {
     openPath,

@@ -28,7 +28,7 @@ function watchedPage(failure?: readonly [string, ...unknown[]]) {
     isDestroyed,
     isLoadingMainFrame: () => page.loading,
     getOSProcessId: () => page.pid,
-    mainFrame: { executeJavaScript: () => new Promise((resolve) => page.responds && resolve(page.draws ? 0 : 1)) },
+    mainFrame: { executeJavaScript: () => new Promise((resolve) => page.responds && resolve(!page.draws)) },
   });
   const loadURL = async () => {
     page.loads += 1;
@@ -98,7 +98,7 @@ it.each(['hidden', 'minimized', 'covered'])('expects no frames while %s, and the
   const page = Object.assign(watchedPage(), { draws: false, state });
   await vi.advanceTimersByTimeAsync(60_000);
   page.state = 'focused';
-  await vi.advanceTimersByTimeAsync(5_000);
+  await vi.advanceTimersByTimeAsync(4_000);
   expect(process.kill).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(500_000);
   expect(process.kill).toHaveBeenCalledExactlyOnceWith(78, 'SIGKILL');

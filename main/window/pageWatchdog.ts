@@ -14,10 +14,14 @@ const ABORTED = -3;
 /** Chromium ends the whole program if its GPU process dies several times in a row. It forgives one death in this time. */
 const GPU_KILL_INTERVAL_MS = 600_000;
 const NETWORK_SERVICE = 'network.mojom.NetworkService';
-/** Requests a frame, and returns how many earlier pings have been waiting for it. A page without a body has nothing to draw. */
-const PING = `window.pingsSinceFrame ??= 0;
-if (window.pingsSinceFrame === 0) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
-document.body === null ? 0 : window.pingsSinceFrame++`;
+/** A frame keeps Chromium's compositors busy for much longer than a ping, so one is requested only after this many pings. */
+const PINGS_PER_FRAME = 3;
+/** The GPU process counts as hung after this many pings without the requested frame. */
+const MISSED_FRAMES_MAX = 5;
+/** Requests a frame if one is due, and returns whether an earlier request is still waiting. A page without a body has nothing to draw. */
+const PING = `window.pingsSinceFrame = document.body === null ? 0 : (window.pingsSinceFrame ?? 0) + 1;
+if (window.pingsSinceFrame === ${PINGS_PER_FRAME}) requestAnimationFrame(() => { window.pingsSinceFrame = 0; });
+window.pingsSinceFrame > ${PINGS_PER_FRAME}`;
 
 /**
  * Loads `url` in a visible window. Until the window is closed, reloads it whenever the page crashes, hangs, fails to load or leaves. If
@@ -63,11 +67,11 @@ export function keepPageLoaded(window: BrowserWindow, url: string, log: (line: s
   // for time in which this process was busy or the machine was asleep.
   const ping = async () => {
     // Unlike the method of WebContents, this one does not wait for the end of a load.
-    const pingsSinceFrame = await contents.mainFrame.executeJavaScript(PING);
+    const isFrameLate = await contents.mainFrame.executeJavaScript(PING);
     // While a load hangs, the blank page before it responds.
     if (contents.isLoadingMainFrame()) return;
     missedPings = 0;
-    onFrameReport(pingsSinceFrame === 0);
+    onFrameReport(!isFrameLate);
   };
   contents.on('did-stop-loading', () => {
     missedPings = 0;
@@ -94,7 +98,7 @@ function watchFrames(window: BrowserWindow, log: (line: string) => void): (hasDr
   let killedAt = Number.NEGATIVE_INFINITY;
   return (hasDrawn) => {
     missedFrames = !hasDrawn && window.isVisible() && !window.isMinimized() && window.isFocused() ? missedFrames + 1 : 0;
-    if (missedFrames < MISSED_PINGS_MAX || performance.now() - killedAt < GPU_KILL_INTERVAL_MS) return;
+    if (missedFrames < MISSED_FRAMES_MAX || performance.now() - killedAt < GPU_KILL_INTERVAL_MS) return;
     killedAt = performance.now();
     log('the page does not draw; restarting the GPU process');
     for (const { type, pid } of app.getAppMetrics()) if (type === 'GPU') kill(pid);

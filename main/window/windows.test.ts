@@ -82,7 +82,7 @@ it('every window has the common web preferences and the preload script; a hidden
   expect(world.windows.map(({ options }) => options.webPreferences)).toEqual([
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
     { ...PAGE_PREFERENCES, preload: path.normalize('/app/out/preload/index.cjs') },
-    { ...PAGE_PREFERENCES, javascript: false },
+    { ...PAGE_PREFERENCES, javascript: false, offscreen: false },
   ]);
 });
 

@@ -14,6 +14,12 @@ export class HiddenPage {
   private last: Promise<unknown> = Promise.resolve();
 
   /**
+   * @param offscreen for a page that never goes to the system's printing. The compositor of an ordinary hidden window runs 60 times a
+   * second for long after each document. `hide()` would stop it too, but lowers the priority of the page's process.
+   */
+  constructor(private readonly offscreen = false) {}
+
+  /**
    * Runs the work when it is its turn, and resolves with the result. After any failure the page is destroyed, so that the work can do
    * nothing more with it, and the next user gets a new one.
    * @param limitMs counts from the start of the work
@@ -32,7 +38,8 @@ export class HiddenPage {
 
   private async run<T>(work: (contents: WebContents) => Promise<T>, limitMs: number): Promise<T> {
     if (this.window?.isDestroyed() || this.window?.webContents.isCrashed()) this.discard();
-    this.window ??= new BrowserWindow({ show: false, webPreferences: { ...PAGE_PREFERENCES, javascript: false } });
+    const webPreferences = { ...PAGE_PREFERENCES, javascript: false, offscreen: this.offscreen };
+    this.window ??= new BrowserWindow({ show: false, ...(this.offscreen && { width: 1, height: 1 }), webPreferences });
     const contents = this.window.webContents;
     let onCrash = () => {};
     const result = new Promise<T>((resolve, reject) => {
