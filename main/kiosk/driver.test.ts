@@ -73,7 +73,6 @@ async function bootstrapped() {
       if (effect.type === 'applied') applied.push(effect.entry);
       if (effect.type === 'stop') stops.push(effect.why);
     },
-    onPace: () => {},
     onStep: () => {},
     onFault: (error) => faults.push(error),
     onFatal: (error) => {
@@ -166,7 +165,6 @@ function scripted(effects: readonly Effect[], store: Partial<typeof STORE> = {},
   const made = new Driver(engine as unknown as Engine, { ...STORE, ...store }, HISTORY, {
     links: { send: () => {} },
     onEffect: () => {},
-    onPace: () => {},
     onStep: () => {},
     onFault: ({ message }) => faults.push(message),
     onFatal: ({ message }) => faults.push(message),
@@ -199,12 +197,10 @@ describe('a driver', () => {
     expect(events).toEqual(['tick']);
   });
 
-  it('ticks slowly on a quiet site, and reports a change of the pace', () => {
-    const onPace = vi.fn();
-    const { engine, events } = scripted([], {}, { onPace });
+  it('ticks slowly on a quiet site', () => {
+    const { engine, events } = scripted([]);
     engine.tickMs = 10 * TICK_MS;
     vi.advanceTimersByTime(TICK_MS);
-    expect(onPace).toHaveBeenCalledOnce();
     events.splice(0);
     vi.advanceTimersByTime(20 * TICK_MS);
     expect(events).toEqual(['tick', 'tick']);

@@ -24,8 +24,6 @@ export interface DriverListener {
   onEffect(effect: KioskEffect): void;
   /** All effects of a step have been executed. */
   onStep(): void;
-  /** The site has become quiet, or is in use again. */
-  onPace(): void;
   /** The kiosk has failed, and the engine has halted. This is called at most once. */
   onFault(error: Error): void;
   /** An invariant is broken, so this process must end. */
@@ -175,7 +173,6 @@ export class Driver {
       this.tickMs = this.engine.tickMs;
       clearInterval(this.clock);
       this.clock = this.startClock();
-      this.listener.onPace();
     }
     this.listener.onStep();
   }

@@ -32,7 +32,7 @@ import { Driver, type DriverListener, type KioskEffect } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
-import { HAND_OVER_MS, HAND_OVER_POLL_MS, HOUSEKEEPING_MS, QUIET_HOUSEKEEPING_MS, RELOAD_MS, STOP_MS, STOP_PRINTING_MS } from './timing';
+import { HAND_OVER_MS, HAND_OVER_POLL_MS, HOUSEKEEPING_MS, RELOAD_MS, STOP_MS, STOP_PRINTING_MS } from './timing';
 
 export interface KioskOptions {
   readonly kiosk: KioskId;
@@ -203,7 +203,8 @@ class Kiosk implements DriverListener {
     const { metrics, log } = this.options;
     const page = () => this.requests.meter.text(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, page, log);
-    this.onPace();
+    this.tick();
+    this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_MS);
     this.reloadTimer = setInterval(() => void this.reload(), RELOAD_MS);
   }
 
@@ -238,12 +239,6 @@ class Kiosk implements DriverListener {
   onStep(): void {
     if (this.session.unsure && this.engine.online) this.session.learn();
     this.status.onStep();
-  }
-
-  onPace(): void {
-    clearInterval(this.housekeepingTimer);
-    const everyMs = this.driver.quiet ? QUIET_HOUSEKEEPING_MS : HOUSEKEEPING_MS;
-    if (this.stopping === null) this.housekeepingTimer = setInterval(() => this.tick(), everyMs);
   }
 
   onFault(error: Error): void {

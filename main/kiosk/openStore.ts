@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { StorageError, Store, type StoreOptions } from '../storage';
-import { ENDING_MS, HOUSEKEEPING_MS, OPENING_MS } from './timing';
+import { ENDING_MS, ENDING_POLL_MS, OPENING_MS } from './timing';
 
 /** Opens the data folder, and says so if that takes long. */
 export async function openStore(options: StoreOptions, log: (line: string) => void): Promise<Store> {
@@ -23,7 +23,7 @@ async function openUnlocked(options: StoreOptions, log: (line: string) => void):
     } catch (error) {
       if (!(error instanceof StorageError) || error.fault !== 'locked' || performance.now() > deadline) throw error;
       if (tries === 0) log(`waiting for another process to leave the data folder ${options.folder}`);
-      await sleep(HOUSEKEEPING_MS);
+      await sleep(ENDING_POLL_MS);
     }
   }
 }

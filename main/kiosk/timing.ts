@@ -1,6 +1,5 @@
-/** How often the warnings, the history and the ages on the screen are updated, on a busy site and on a quiet one. */
-export const HOUSEKEEPING_MS = 100;
-export const QUIET_HOUSEKEEPING_MS = 1_000;
+/** How often new warnings are logged and missing history is requested. */
+export const HOUSEKEEPING_MS = 500;
 /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 16_384;
@@ -22,5 +21,7 @@ export const STOP_MS = 8_000;
 export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const ENDING_MS = 5_000;
+/** How often it checks whether that has happened. */
+export const ENDING_POLL_MS = 100;
 /** How often the site file, the certificate and the links with removed kiosks are checked. */
 export const RELOAD_MS = 2_000;
