@@ -2,7 +2,7 @@
 export const HOUSEKEEPING_MS = 500;
 /** Slots, or commands, between two snapshots: the most that a restart has to replay. */
 export const SNAPSHOT_SLOTS = 4_096;
-export const SNAPSHOT_COMMANDS = 16_384;
+export const SNAPSHOT_COMMANDS = 8_192;
 /** Slots below the snapshot that stay in memory, for kiosks that are a little behind. */
 export const KEPT_SLOTS = 512;
 /** One batch that the disks are writing, and the next one. */

@@ -122,10 +122,8 @@ export class Archive {
   /** The archive is complete from this slot up to the newest. */
   get firstSlot(): Slot {
     let first = this.current?.first ?? (this.sealed.at(-1)?.last ?? 0) + 1;
-    for (const file of [...this.sealed].reverse()) {
-      if (file.last < first - 1) break;
-      first = Math.min(first, file.first);
-    }
+    for (let index = this.sealed.length - 1; index >= 0 && this.sealed[index]!.last >= first - 1; index -= 1)
+      first = Math.min(first, this.sealed[index]!.first);
     return first;
   }
 

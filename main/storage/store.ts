@@ -33,7 +33,7 @@ import { SnapshotFolder } from './snapshots';
 
 /** A segment ends after this many records or bytes, whichever comes first, because NeDB keeps the newest segment in memory. */
 const SEGMENT_RECORDS = 5_000;
-const SEGMENT_BYTES = 4 * 1024 * 1024;
+const SEGMENT_BYTES = 2 * 1024 * 1024;
 const MARKER = 'journal.exists';
 /** The names that a kiosk creates in its data folder. */
 const CONTENTS =

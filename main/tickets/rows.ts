@@ -1,5 +1,5 @@
 import type { Slot } from '../../shared/ballot';
-import { invariant } from '../../shared/invariant';
+import { InvariantError, invariant } from '../../shared/invariant';
 import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 
 /** Bytes of the length at the start of each row. */
@@ -91,10 +91,7 @@ export class Rows {
     return this.chunks.map((chunk, index) => {
       // The last chunk still grows, so it is copied. The others are shared.
       if (index === this.chunks.length - 1) return chunk.bytes.slice(0, chunk.used);
-      if (chunk.bytes.length !== chunk.used) {
-        chunk.bytes = chunk.bytes.slice(0, chunk.used);
-        chunk.view = toDataView(chunk.bytes);
-      }
+      if (chunk.bytes.length !== chunk.used) chunk.bytes = chunk.bytes.subarray(0, chunk.used);
       chunk.shared = true;
       return chunk.bytes;
     });
@@ -146,7 +143,8 @@ export class Rows {
   }
 
   private findChunk(row: number): Chunk {
-    invariant(row >= this.first && row < this.next, `there is no row ${row} between ${this.first} and ${this.next}`);
+    // A search comes here for every row, so the message is built only if it is needed.
+    if (!(row >= this.first && row < this.next)) throw new InvariantError(`there is no row ${row} between ${this.first} and ${this.next}`);
     let low = 0;
     let high = this.chunks.length - 1;
     while (low < high) {
