@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { type FileHandle, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { Incarnation } from '../../shared/ballot';
 import { checkOrigin, ensureAnchor } from './anchor';
 import { birthTime, createDurably, FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from './files';
@@ -57,6 +58,8 @@ export class HighWaterMark {
   }
 
   private async flush(): Promise<void> {
+    // The vote that waited for this record leaves first.
+    await setImmediate();
     try {
       while (this.next > 0) {
         const line = Buffer.from(encodeMark(this.next));
