@@ -148,8 +148,8 @@ test.describe(() => {
     await expect(page.locator('.log-row', { hasText: `${ENTRIES - FRAMES * ROWS_PER_FRAME}.1` })).toBeVisible();
     const entries = await loaded.evaluate((counter) => counter.entries);
     expect(entries).toBeGreaterThan(0);
-    // The visible rows are on at most two pages of 100 entries, at the start and at each rest.
-    expect(entries).toBeLessThanOrEqual((1 + rests) * 200);
+    // The visible rows are on at most two pages of 25 entries, at the start and at each rest.
+    expect(entries).toBeLessThanOrEqual((1 + rests) * 50);
     // At the end, the log is visible.
     await page.getByLabel('Go to slot').fill('50000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KioskView } from '../../shared/api/service';
 
 /** Screens get a new view at most this often, apart from urgent changes. Nobody reads a number that changes faster. */
-export const VIEW_MS = 500;
+export const VIEW_MS = 1_000;
 /** The view after an urgent one comes sooner. It shows what the other kiosks have reported with their next heartbeat. */
 export const FOLLOW_UP_VIEW_MS = 200;
 

@@ -67,6 +67,9 @@ process.on('unhandledRejection', (error) => {
   throw error;
 });
 
+/** The page learns of a job's steps between its start and its end after at most this long. */
+const PRINT_STEP_MS = 500;
+
 let running: RunningKiosk | undefined;
 /** The main thread holds back all calls until this is set. */
 let router: Router;
@@ -197,7 +200,7 @@ function publishQueue(queue: PrintQueue): void {
     const before = inFlight;
     inFlight = view.inProgress;
     if (inFlight === 0 || inFlight !== before) publish();
-    else timer ??= setTimeout(publish, VIEW_MS);
+    else timer ??= setTimeout(publish, PRINT_STEP_MS);
   });
 }
 

@@ -4,12 +4,6 @@ import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView } from '../../shared/api/service';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
-/** The shortest time between two fetches of a query. A busy site changes far more often. */
-const REFETCH_MS = 250;
-/** After a slow fetch, a query pauses this many times as long, up to the maximum, so that an open screen does not slow down sales. */
-const PAUSE_FACTOR = 10;
-const PAUSE_MAX_MS = 3_000;
-
 /**
  * The page's only cache. A query follows the log unless its `staleTime` is 'static', and is dropped when no screen uses it. The main
  * process is reachable without a network, so `networkMode` is 'always'.
@@ -95,18 +89,12 @@ export function followKiosk(): void {
 }
 
 const due = new Set<Query>();
-const pausesMs = new WeakMap<Query, number>();
 
 /** Fetches a query again after the fetch in flight, which may have missed the change. Cancelling that one would starve slow queries. */
 async function refetch(query: Query): Promise<void> {
   if (query.isStatic() || due.has(query)) return;
   due.add(query);
   await query.promise?.catch(() => undefined);
-  const pauseMs = Math.max(REFETCH_MS, pausesMs.get(query) ?? 0);
-  const waitMs = query.state.dataUpdatedAt + pauseMs - Date.now();
-  if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, Math.min(waitMs, pauseMs)));
   due.delete(query);
-  const began = performance.now();
   await queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
-  pausesMs.set(query, Math.min(PAUSE_MAX_MS, PAUSE_FACTOR * (performance.now() - began)));
 }

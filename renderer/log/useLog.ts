@@ -4,8 +4,8 @@ import { queryClient, routeQuery } from '../api/queries';
 import { useEffect } from '../ui/effects';
 import { addNoOps, type Folds } from './folds';
 
-/** Entries per page. */
-const PAGE = 100;
+/** Entries per page: about two screenfuls. On a busy site, every update shows a page that has not been loaded yet. */
+const PAGE = 25;
 /** A page that was scrolled out of sight is kept this long. */
 const KEPT_MS = 10_000;
 

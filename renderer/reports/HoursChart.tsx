@@ -33,16 +33,14 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   const [{ theme }] = useSettings();
   const language = useLanguage();
   const bars = useMemo(() => toBars(hours, timeZone), [hours, timeZone]);
+  const plot = useRef<uPlot>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts depend on the language, and the colours on the theme
   useEffect(() => {
     const element = place.current;
     if (element === null) return undefined;
-    const { unit, from, tickets, cents } = bars;
-    const chart = new uPlot(
-      chartOptions(unit, element.clientWidth, timeZone, currency, getComputedStyle(document.documentElement)),
-      [from, tickets, cents.map((value) => value / centsPerUnit(currency))],
-      element,
-    );
+    const style = getComputedStyle(document.documentElement);
+    const chart = new uPlot(chartOptions(bars.unit, element.clientWidth, timeZone, currency, style), [[], [], []], element);
+    plot.current = chart;
     const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
     observer.observe(element);
     // The system can switch between light and dark.
@@ -73,7 +71,12 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
       window.removeEventListener('afterprint', onScreen);
       chart.destroy();
     };
-  }, [bars, timeZone, currency, theme, language]);
+  }, [bars.unit, timeZone, currency, theme, language]);
+  // New sales change only the data, which is much cheaper than a new chart.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new chart needs the data too
+  useEffect(() => {
+    plot.current?.setData([bars.from, bars.tickets, bars.cents.map((value) => value / centsPerUnit(currency))]);
+  }, [bars, currency, theme, language]);
   return (
     <figure className="card chart" aria-hidden="true">
       <figcaption className="label">{messages.reports.charts[bars.unit]}</figcaption>
