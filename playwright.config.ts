@@ -29,7 +29,7 @@ export default defineConfig({
   retries: 0,
   // Up to ten windows share two cores. Only a test that hangs should time out.
   timeout: 300_000,
-  expect: { timeout: 30_000 },
+  expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env.CI),
   outputDir: 'test-results/e2e',
   reporter: [['list'], ['json', { outputFile: 'test-results/e2e.json' }]],

@@ -1,8 +1,9 @@
 import { randomInt } from 'node:crypto';
 import fc from 'fast-check';
-import { expect, sellAndDismiss, test } from './harness/cluster';
+import { expect, test } from './harness/cluster';
 import { auditLog, wholeLog } from './helpers/books';
 import { numbersIn } from './helpers/boxOffice';
+import { sellAndDismiss } from './helpers/clerk';
 
 /** Takes about 20 seconds. `npm run nightly` repeats it 45 times. */
 const STEPS = 300;

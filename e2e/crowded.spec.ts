@@ -1,8 +1,7 @@
-import { readFile, writeFile } from 'node:fs/promises';
-import { test as base, type Page } from '@playwright/test';
-import { Cluster, expect, result, SEASON } from './harness/cluster';
+import type { Page } from '@playwright/test';
+import { expect, test } from './harness/cluster';
 import { saveSettings } from './helpers/api';
-import { BY_HAND, openAlone, resize } from './helpers/clerk';
+import { BY_HAND, openAlone, resize, result } from './helpers/clerk';
 import { tidy } from './helpers/looks';
 
 /** The hardest layout: many events, long names and large amounts on the smallest screen. */
@@ -24,25 +23,6 @@ const CATEGORIES = [
   ['طفل', 500],
 ] as const;
 const EVENTS = 12;
-
-const test = base.extend<{ one: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  one: async ({}, use, info) => {
-    const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
-    const events = Array.from({ length: EVENTS }, (_, index) => ({
-      id: `e${index}`,
-      name: NAMES[index] ?? `Spieltag ${index}`,
-      capacity: 1_000_000,
-      categories: index === 0 ? categories : categories.slice(0, 2),
-    }));
-    const season = JSON.parse(await readFile(SEASON[1]!, 'utf8')) as object;
-    const file = info.outputPath('site.json');
-    await writeFile(file, JSON.stringify({ ...season, currency: 'BHD', events }));
-    const cluster = await Cluster.make(['--from', file], 1, 1);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
 
 /** Finds text that leaves its element or is covered by other text. */
 function sticking(page: Page): Promise<string[]> {
@@ -67,6 +47,14 @@ function sticking(page: Page): Promise<string[]> {
 }
 
 test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ one }, info) => {
+  const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
+  const events = Array.from({ length: EVENTS }, (_, index) => ({
+    id: `e${index}`,
+    name: NAMES[index] ?? `Spieltag ${index}`,
+    capacity: 1_000_000,
+    categories: index === 0 ? categories : categories.slice(0, 2),
+  }));
+  await one.editSite((site) => ({ ...site, currency: 'BHD', events }));
   const { app, page } = await openAlone(one);
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
   await page.reload();

@@ -1,41 +1,44 @@
 import { expect } from '@playwright/test';
-import { missingTools, PrivateCups } from '../main/printing/testing/cups';
 import { likelyCash } from '../renderer/sell/tender';
-import { type Cluster, result, test } from './harness/cluster';
+import { type Cluster, test } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, wholeLog } from './helpers/books';
 import {
   type Clerk,
-  closeFinished,
   closeShift,
-  createClerk,
   dollars,
   fillCart,
   find,
   type Line,
-  look,
   neverLock,
   numbersIn,
   type Order,
-  openShift,
   type Priced,
-  print,
-  printDialog,
-  printOpen,
   printTo,
   readAnswers,
   type ShiftPaper,
   type ShownSale,
-  SLOW_MS,
   scan,
   sellAndPrint,
-  signIn,
+  signInByTouch,
   totalOf,
   touchSell,
-  type,
   typeSale,
 } from './helpers/boxOffice';
-import { createManager, go } from './helpers/clerk';
+import {
+  addClerk,
+  closeFinished,
+  createManager,
+  go,
+  openMessages,
+  openShift,
+  print,
+  printDialog,
+  printOpen,
+  refund,
+  result,
+  runInConsole,
+} from './helpers/clerk';
 import { pdfsIn, readPages, scanFirstCode } from './helpers/paper';
 
 /**
@@ -74,21 +77,11 @@ interface Till {
 }
 
 test.use({ site: ['--event', 'match=500:1250'] });
-test.skip(missingTools() !== null, `a day with a printer needs one: ${missingTools()}`);
 test.setTimeout(15 * 60_000);
-
-let cups: PrivateCups;
-test.beforeEach(async () => {
-  cups = await PrivateCups.start(['front']);
-  process.env.CUPS_SERVER = cups.socket;
-});
-test.afterEach(async () => {
-  delete process.env.CUPS_SERVER;
-  await cups.stop();
-});
 
 test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a cancelled event: all totals agree', async ({
   cluster,
+  cups,
 }, info) => {
   const day = new Day(cluster);
   const page = (kiosk: KioskId) => cluster.page(kiosk);
@@ -98,19 +91,20 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await cluster.openSite(...KIOSKS);
     await createManager(page(1), MANAGER.name, MANAGER.pin);
     await go(page(1), 'Console');
-    expect(await type(page(1), 'event create cup --capacity 300 --price adult=18.00,child=7.50,guest=0 --name City cup')).toContain('cup');
-    expect(await type(page(1), 'event create concert --capacity 50 --price adult=20 --name Concert')).toContain('concert');
-    await createClerk(page(1), CLERKS[2]);
-    await createClerk(page(1), CLERKS[3]);
+    expect(await runInConsole(page(1), 'event create cup --capacity 300 --price adult=18.00,child=7.50,guest=0 --name City cup')).toContain(
+      'cup',
+    );
+    expect(await runInConsole(page(1), 'event create concert --capacity 50 --price adult=20 --name Concert')).toContain('concert');
+    for (const { name, pin } of [CLERKS[2], CLERKS[3]]) await addClerk(page(1), name, pin);
   });
 
   await test.step('everybody signs in, chooses a printer and opens a shift with a float', async () => {
     await neverLock(page(1));
     for (const kiosk of [2, 3] as const) {
-      await signIn(page(kiosk), MANAGER);
+      await signInByTouch(page(kiosk), MANAGER);
       await neverLock(page(kiosk));
       await call(page(kiosk), 'signOut');
-      await signIn(page(kiosk), CLERKS[kiosk]);
+      await signInByTouch(page(kiosk), CLERKS[kiosk]);
     }
     // One kiosk has a ticket printer. The others save tickets as PDF files.
     await printTo(page(1), 'PDF to a folder');
@@ -141,17 +135,17 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await fillCart(page(2), order);
     day.book(2, order, await touchSell(page(2)));
     const dialog = printDialog(page(2));
-    await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused({ timeout: SLOW_MS });
+    await expect(dialog.getByRole('button', { name: 'Print', exact: true })).toBeFocused();
     await picture(2, 'print');
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
-    await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer', { timeout: SLOW_MS });
+    await expect(dialog.getByTestId('print-job')).toContainText('Stopped. Check the printer');
     // The printer's state is visible at every kiosk.
     await go(page(1), 'Kiosks');
     await expect(page(1).getByTestId('kiosk-2').getByTestId('kiosk-printer')).toHaveAttribute('data-state', 'stopped');
     await go(page(1), 'Sell');
     await cups.mode('ok');
     await cups.enable('front');
-    await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'printed', { timeout: SLOW_MS });
+    await expect(dialog.getByTestId('print-job')).toHaveAttribute('data-stage', 'printed');
     await dialog.getByRole('button', { name: 'Done' }).click();
   });
 
@@ -160,10 +154,8 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await fillCart(page(3), order);
     const shown = day.book(3, order, await touchSell(page(3)));
     await day.crash(3);
-    await expect(page(3).getByTestId('open-sales')).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/, {
-      timeout: SLOW_MS,
-    });
-    const open = await look(page(3));
+    await expect(page(3).getByTestId('open-sales')).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/);
+    const open = await openMessages(page(3));
     await printOpen(page(3), open, shown.sale);
     await open.getByRole('button', { name: 'Close' }).click();
     await readAnswers(page(3));
@@ -176,14 +168,14 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     day.book(2, order, await touchSell(page(2)));
     const dialog = printDialog(page(2));
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
-    await expect(dialog.getByTestId('print-job')).toContainText('Out of paper', { timeout: SLOW_MS });
+    await expect(dialog.getByTestId('print-job')).toContainText('Out of paper');
     const before = (await cups.pages()).length;
     await cluster.close(2);
     await cups.mode('ok');
-    await expect.poll(async () => (await cups.pages()).length, { timeout: SLOW_MS }).toBe(before + 1);
+    await expect.poll(async () => (await cups.pages()).length).toBe(before + 1);
     await day.comeBack(2);
     await go(page(2), 'Printing');
-    await expect(page(2).getByTestId('print-row').first()).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
+    await expect(page(2).getByTestId('print-row').first()).toHaveAttribute('data-state', 'done');
     await readAnswers(page(2));
     expect(await cups.pages()).toHaveLength(before + 1);
     await go(page(2), 'Sell');
@@ -197,14 +189,14 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await page(3).getByRole('button', { name: 'Approved: sell' }).click();
     await expect(result(page(3))).toHaveAttribute('data-state', 'checking');
     await day.crash(3);
-    const open = await look(page(3));
+    const open = await openMessages(page(3));
     // Alone, the kiosk can't confirm any of its recent sales.
     const row = open.getByTestId('delayed-action').filter({ hasText: '3 × match, Adult' });
     await expect(row).toHaveAttribute('data-state', 'checking');
     await expect(row).toContainText('not known yet');
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
     await cluster.selling(3);
-    await expect(row).toHaveAttribute('data-state', 'done', { timeout: SLOW_MS });
+    await expect(row).toHaveAttribute('data-state', 'done');
     const [, sale = '', tickets = ''] = /Sale ([\d.]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
     day.book(3, order, { sale, tickets: numbersIn(tickets), total: totalOf(order), change: 0 });
     await printOpen(page(3), open, sale);
@@ -218,7 +210,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     const others = KIOSKS.filter((kiosk) => kiosk !== leader);
     cluster.signal(leader, 'SIGSTOP');
     for (const kiosk of others) {
-      await expect(page(kiosk).getByTestId('majority-bar')).not.toContainText(`kiosk ${leader} leads`, { timeout: SLOW_MS });
+      await expect(page(kiosk).getByTestId('majority-bar')).not.toContainText(`kiosk ${leader} leads`);
       await cluster.selling(kiosk);
       const order = { lines: [line(MATCH, 'Adult', 1), line(CUP, 'Child', 1)], pay: 'cash', given: 2_500 } as const;
       day.book(kiosk, order, await sellAndPrint(page(kiosk), order));
@@ -230,14 +222,12 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
   const voidedPaper = await test.step('a void: the clerk asks, the manager allows it with a PIN, and the cash goes back', async () => {
     const paper = (await readPages(await cups.pages())).find(({ sale }) => sale === forVoid.sale)!;
     const details = await find(page(2), forVoid.sale);
-    await details.getByRole('button', { name: 'Refund', exact: true }).click();
-    await page(2).getByRole('button', { name: 'Customer changed their mind' }).click();
-    await page(2).getByRole('button', { name: 'Refund the sale' }).click();
+    await refund(page(2), 'Customer changed their mind');
     const approval = page(2).getByRole('dialog', { name: 'Ask a manager' });
     await approval.getByLabel('Approved by').selectOption(MANAGER.name);
     await approval.getByLabel('PIN', { exact: true }).fill(MANAGER.pin);
     await approval.getByRole('button', { name: 'Approve' }).click();
-    await expect(details).toHaveAttribute('data-status', 'void', { timeout: SLOW_MS });
+    await expect(details).toHaveAttribute('data-status', 'void');
     await expect(details).toContainText(`approved by ${MANAGER.name}`);
     day.giveBack(2, forVoid);
     await go(page(2), 'Sell');
@@ -254,21 +244,6 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     return sale;
   });
 
-  await test.step('tickets are held for somebody, who takes two of three: the last one is free again', async () => {
-    await go(page(1), 'Console');
-    expect(await type(page(1), 'hold 3 match --until 23:59 --for Smith')).toContain('3 of match');
-    await go(page(3), 'Holds');
-    const held = page(3).locator('.open-row', { hasText: 'Smith' });
-    await expect(held).toContainText('3 tickets', { timeout: SLOW_MS });
-    await picture(3, 'holds');
-    await held.getByRole('button', { name: 'Sell to Smith' }).click();
-    const order = { lines: [line(MATCH, 'Adult', 2)], pay: 'cash' } as const;
-    day.book(3, order, await sellAndPrint(page(3), order));
-    await go(page(3), 'Holds');
-    await held.getByRole('button', { name: 'Release the hold for Smith' }).click();
-    await expect(held).toBeHidden({ timeout: SLOW_MS });
-  });
-
   await test.step('the second event is cancelled: one list shows what is left to refund, and one drawer pays it', async () => {
     const orders = [
       [1, { lines: [line(CONCERT, 'Adult', 2)], pay: 'cash' }],
@@ -280,18 +255,18 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       sold.push(day.book(kiosk, order, await sellAndPrint(page(kiosk), order)));
     }
     await go(page(1), 'Console');
-    expect(await type(page(1), 'event cancel concert')).toContain('concert');
+    expect(await runInConsole(page(1), 'event cancel concert')).toContain('concert');
     await go(page(1), 'Sales');
     await page(1).getByTestId('refunds').getByRole('button').click();
     const due = page(1).getByTestId('due-refund');
-    await expect(due).toHaveCount(sold.length, { timeout: SLOW_MS });
+    await expect(due).toHaveCount(sold.length);
     await picture(1, 'refunds');
     for (const [index, one] of sold.entries()) {
       await due.first().getByRole('button').click();
       await page(1)
         .getByRole('button', { name: /^(Void|Refund) (the sale|\d tickets?)$/ })
         .click();
-      await expect(due).toHaveCount(sold.length - index - 1, { timeout: SLOW_MS });
+      await expect(due).toHaveCount(sold.length - index - 1);
       day.giveBack(1, one);
     }
     await page(1).getByRole('dialog').getByRole('button', { name: 'Close' }).click();
@@ -311,8 +286,8 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
       const order = orderOf(customer);
       day.book(1, order, await typeSale(page(1), order));
     }
-    const open = await look(page(1));
-    await expect(open.getByTestId('unprinted-sale')).toHaveCount(TYPED, { timeout: SLOW_MS });
+    const open = await openMessages(page(1));
+    await expect(open.getByTestId('unprinted-sale')).toHaveCount(TYPED);
     for (const { sale } of day.sold.slice(-TYPED)) await printOpen(page(1), open, sale);
     await closeFinished(open);
     expect(day.sold).toHaveLength(SALES);
@@ -341,7 +316,7 @@ test('an evening with 40 sales, a paper jam, crashes, a partition, refunds and a
     await expect(async () => {
       const [first, ...others] = await Promise.all(KIOSKS.map((kiosk) => wholeLog(cluster, kiosk)));
       for (const other of others) expect(other.log).toEqual(first!.log);
-    }).toPass({ timeout: SLOW_MS });
+    }).toPass();
     const { log, state } = await wholeLog(cluster, 1);
     const sales = auditLog(log);
     expect([...sales.keys()].sort()).toEqual(day.sold.map(({ sale }) => sale).sort());
@@ -452,7 +427,7 @@ class Day {
 
   async comeBack(kiosk: KioskId): Promise<void> {
     const { page } = await this.cluster.open(kiosk);
-    await signIn(page, CLERKS[kiosk]);
+    await signInByTouch(page, CLERKS[kiosk]);
     await expect(page.locator('.clerk-chip')).toContainText(`Shift ${this.tills[kiosk].shift} open`);
   }
 }

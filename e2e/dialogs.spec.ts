@@ -1,10 +1,27 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { expect, SEASON, sell, test } from './harness/cluster';
+import { expect, SEASON, test } from './harness/cluster';
 import { call } from './helpers/api';
-import { addClerk, chip, createManager, go, openAlone, openShift, resize, signIn, signOut, typeAmount } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import {
+  addClerk,
+  chip,
+  createManager,
+  eventTile,
+  go,
+  lockScreen,
+  openAlone,
+  openShift,
+  press,
+  refund,
+  resize,
+  selectSale,
+  sell,
+  signIn,
+  signOut,
+  typeAmount,
+} from './helpers/clerk';
+import { inspect, tidy } from './helpers/looks';
 
 /**
  * Checks every dialog, and the screens of a kiosk that does not sell, with axe: contrast in all themes, and the size of touch targets.
@@ -12,21 +29,17 @@ import { cleanInThemes, tidy } from './helpers/looks';
 
 test.use({ site: SEASON });
 
-test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }, info) => {
+test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ one }) => {
   const { app, page } = await openAlone(one);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // The smallest size.
   await resize(app, page, 1_024, 600);
   const look = async (name: string) => {
-    await page.screenshot({ path: info.outputPath(`${name}.png`) });
-    await tidy(page, name);
-    await cleanInThemes(page, name);
+    await inspect(page, name);
     await resize(app, page, 560, 860);
-    await page.screenshot({ path: info.outputPath(`${name}-upright.png`) });
     await tidy(page, `${name}, upright`);
     await resize(app, page, 1_024, 600);
   };
-  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const dialog = page.getByRole('dialog').last();
   /** The code to tell on the phone. */
   const code = (within: Locator, what: string) => expect(within.getByTestId('fault-code')).toHaveText(`Kiosk 1 · code ${what}`);
@@ -35,7 +48,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
 
-  await button('Create a manager').click();
+  await press(page, 'Create a manager');
   await look('set-up');
   await put('Later');
   await createManager(page, 'Maria Lopez', '4711');
@@ -46,15 +59,15 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await put('Done');
 
   await go(page, 'Shift');
-  await button('Open a shift').click();
+  await press(page, 'Open a shift');
   await typeAmount(page, 'Float', 10_000);
   await look('shift-open');
   await put('Cancel');
   await openShift(page, 10_000);
-  await button('Pay in').click();
+  await press(page, 'Pay in');
   await look('cash-in');
   await put('Cancel');
-  await button('Pay out').click();
+  await press(page, 'Pay out');
   await typeAmount(page, 'Amount', 90_000);
   await dialog.getByLabel('Reason').fill('to the safe');
   await dialog.getByRole('button', { name: 'Confirm' }).click();
@@ -62,14 +75,14 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await code(dialog, 'drawer_short');
   await look('cash-out-refused');
   await put('Cancel');
-  await button('Count and close').click();
+  await press(page, 'Count and close');
   await look('shift-close');
   await put('Cancel');
 
   await go(page, 'Sell');
-  await page.locator('.event', { hasText: 'UCLA' }).click();
-  await button('2').click();
-  await button('Other amount').click();
+  await eventTile(page, 'UCLA').click();
+  await press(page, '2');
+  await press(page, 'Other amount');
   await look('cash-given');
   await typeAmount(page, 'Cash received', 20_000);
   await put('Apply');
@@ -93,18 +106,18 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await put('Later');
   await go(page, 'Printing');
   await code(page.getByTestId('print-row').first(), 'not_written');
-  await button('Refund').first().click();
+  await press(page.getByTestId('print-row').first(), 'Refund');
   await look('job-void');
   await put('Keep the sale');
   await go(page, 'Sell');
   await sell(page, 1, 'UCLA');
   await put('Later');
-  await button('View').click();
+  await press(page, 'View');
   await look('open-sales');
   await put('Close');
 
   await go(page, 'Sales');
-  await button('CSV').click();
+  await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('rows saved as');
   await look('exported');
   await app.evaluate(({ shell }) => {
@@ -113,37 +126,33 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
       return '';
     };
   });
-  await button('Open').click();
+  await press(page, 'Open');
   await expect.poll(() => app.evaluate(() => process.env.OPENED)).toMatch(/exports.*\.csv$/);
-  await page.getByTestId('sales').getByRole('button').first().click();
-  await button('Refund').click();
+  await press(await selectSale(page), 'Refund');
   await look('void');
   await put('Keep the sale');
 
   await go(page, 'Events');
-  await button('New event').click();
+  await press(page, 'New event');
   await dialog.getByRole('button', { name: 'Save' }).click();
   // An input error has no code.
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect(dialog.getByTestId('fault-code')).toHaveCount(0);
   await look('event-new');
   await put('Cancel');
-  await page
-    .getByRole('button', { name: /^Stop sales for UC/ })
-    .first()
-    .click();
+  await press(page, /^Stop sales for UC/);
   await look('event-close');
   await put('Cancel');
 
   await go(page, 'Clerks');
-  await button('New clerk').click();
+  await press(page, 'New clerk');
   await dialog.getByLabel('PIN, 4 to 12 digits').focus();
   await look('clerk-new');
   await put('Cancel');
   await addClerk(page, 'Tom Fischer', '2222', ['Sell', 'Check in']);
 
   await go(page, 'Kiosks');
-  await button('Remove kiosk 1').click();
+  await press(page, 'Remove kiosk 1');
   await look('kiosk-remove');
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
   // The last line stays.
@@ -161,10 +170,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
       ),
     ),
   );
-  await page
-    .getByRole('button', { name: /^All \d+ commands in slot/ })
-    .first()
-    .click();
+  await press(page, /^All \d+ commands in slot/);
   await look('log-entry');
   await put('Close');
 
@@ -178,26 +184,20 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await look('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(chip(page, 'Tom Fischer')).toBeVisible();
-  const voidNewest = async () => {
-    await go(page, 'Sales');
-    await page.getByTestId('sales').getByRole('button').first().click();
-    await button('Refund').click();
-    await button('Wrong tickets').click();
-    await button('Refund the sale').click();
-  };
   // If there is no drawer for the refund, no manager is asked to approve it.
-  await voidNewest();
+  await selectSale(page);
+  await refund(page);
   await expect(dialog.getByRole('alert')).toContainText('needs an open shift, and Tom Fischer has none');
   await look('void-refused');
   await put('Keep the sale');
   await openShift(page, 10_000);
-  await voidNewest();
+  await selectSale(page);
+  await refund(page);
   await expect(page.getByRole('dialog', { name: 'Ask a manager' })).toBeVisible();
   await look('approval');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await put('Keep the sale');
-  await chip(page, 'Tom Fischer').click();
-  await dialog.getByRole('button', { name: /^Lock the screen/ }).click();
+  await lockScreen(page, 'Tom Fischer');
   await expect(page.getByText('Tom Fischer’s cart is saved.')).toBeVisible();
   await look('locked');
 });

@@ -2,7 +2,7 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
-import { countAndClose, createManager, go, openAlone, openShift, signIn, signOut } from './helpers/clerk';
+import { countAndClose, createManager, go, openAlone, openShift, refund, selectSale, signIn, signOut } from './helpers/clerk';
 
 /** What is on screen follows the log. */
 
@@ -142,9 +142,8 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   // The chosen approver loses the permission while the dialog is open.
   await one.ask(1, { op: 'clerk', action: { kind: 'add', target: 'bob', name: 'Bob', pin: '2222', permissions: ['void'] } });
   await openShift(page, 5_000);
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').first().click();
-  for (const name of ['Refund', 'Wrong tickets', 'Refund the sale']) await page.getByRole('button', { name, exact: true }).click();
+  await selectSale(page);
+  await refund(page);
   await expect(page.getByLabel('Approved by')).toHaveValue('maria');
   await one.ask(1, { op: 'clerk', action: { kind: 'change', target: 'maria', permissions: ['clerks'] } });
   await expect(page.getByLabel('Approved by')).toHaveValue('bob');

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { test as base, expect, type KioskWindow, onlyInElectron, START_MS, sell, unpackedProgram } from './harness/cluster';
+import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_MS, unpackedProgram } from './harness/cluster';
 import { launch } from './harness/launch';
 import { Namespace } from './harness/namespace';
-import { openAlone } from './helpers/clerk';
+import { openAlone, sell } from './helpers/clerk';
 import { readPages } from './helpers/paper';
 
 /** Pages, processes and disks that hang or fail, and how the kiosk recovers. */
@@ -36,19 +36,6 @@ async function pagePid(app: App, visible: boolean): Promise<number> {
   );
   expect(pid).toBeGreaterThan(0);
   return pid;
-}
-
-/** Runs a script in the visible page, which Playwright no longer controls after a crash. Null if the page does not respond. */
-function runInPage(app: App, script: string): Promise<unknown> {
-  return app
-    .evaluate(({ BrowserWindow }, code) => {
-      const window = BrowserWindow.getAllWindows().find((one) => one.isVisible());
-      return Promise.race([
-        window?.webContents.mainFrame.executeJavaScript(code),
-        new Promise((resolve) => setTimeout(resolve, 200, null)),
-      ]);
-    }, script)
-    .catch(() => null);
 }
 
 async function descendants(pid: number): Promise<number[]> {

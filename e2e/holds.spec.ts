@@ -1,13 +1,11 @@
 import { expect, test } from './harness/cluster';
-import { createManager, go, openAlone, openShift } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { eventTile, go, openOffice } from './helpers/clerk';
+import { inspect } from './helpers/looks';
 
 test.use({ site: ['--event', 'match=5:1200'] });
 
-test('held tickets are sold to whoever they are held for', async ({ one }, info) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+test('held tickets are sold to whoever they are held for', async ({ one }) => {
+  const { page } = await openOffice(one);
   await go(page, 'Holds');
   await page.getByRole('button', { name: 'Hold tickets' }).click();
   const dialog = page.getByRole('dialog');
@@ -16,24 +14,19 @@ test('held tickets are sold to whoever they are held for', async ({ one }, info)
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('5');
   await dialog.getByLabel('Quantity').fill('5');
-  await tidy(page, 'hold');
-  await cleanInThemes(page, 'hold');
-  await page.screenshot({ path: info.outputPath('hold.png') });
+  await inspect(page, 'hold');
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog).toBeHidden();
   const row = page.locator('.open-row', { hasText: 'Smith' });
   await expect(row).toContainText('5 tickets');
-  await tidy(page, 'holds');
-  await cleanInThemes(page, 'holds');
-  await page.screenshot({ path: info.outputPath('holds.png') });
+  await inspect(page, 'holds');
 
   // Nobody else gets one.
   await go(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText('Sold out');
+  await expect(eventTile(page, 'match')).toContainText('Sold out');
   await go(page, 'Holds');
   await row.getByRole('button', { name: 'Sell to Smith' }).click();
   await expect(page.getByTestId('cart')).toContainText('Held for Smith');
-  await page.screenshot({ path: info.outputPath('cart.png') });
   await page.getByRole('button', { name: '2', exact: true }).first().click();
   await page.getByRole('button', { name: 'Sell', exact: true }).last().click();
   await expect(page.getByRole('dialog')).toContainText('2 tickets');
@@ -44,5 +37,5 @@ test('held tickets are sold to whoever they are held for', async ({ one }, info)
   await row.getByRole('button', { name: 'Release the hold for Smith' }).click();
   await expect(row).toBeHidden();
   await go(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText('3');
+  await expect(eventTile(page, 'match')).toContainText('3');
 });

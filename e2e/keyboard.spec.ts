@@ -1,5 +1,5 @@
-import { expect, result, test } from './harness/cluster';
-import { chip, openAlone, resize } from './helpers/clerk';
+import { expect, test } from './harness/cluster';
+import { chip, openAlone, resize, result } from './helpers/clerk';
 import { Keys } from './helpers/keys';
 
 /** A day without mouse or touch, from the first manager to the Z report. */

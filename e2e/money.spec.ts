@@ -1,22 +1,18 @@
 import type { Page } from '@playwright/test';
-import { expect, result, test } from './harness/cluster';
-import { execute } from './helpers/api';
-import { createManager, go, openAlone, openShift, resize, typeAmount } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { expect, test } from './harness/cluster';
+import { executeOk } from './helpers/api';
+import { go, openOffice, resize, result, selectSale, typeAmount } from './helpers/clerk';
+import { inspect, tidy } from './helpers/looks';
 
 /** Prices and payments at one window, in a country without small coins. */
 
 test.use({ site: ['--event', 'match=100:1000', '--currency', 'CHF'] });
 
-async function changePrice(page: Page, price: number): Promise<void> {
-  const action = { kind: 'change' as const, event: 'match', prices: [{ category: 'adult', price }] };
-  expect(await execute(page, { op: 'event', action })).toMatchObject({ ok: true });
-}
+const changePrice = (page: Page, price: number) =>
+  executeOk(page, { op: 'event', action: { kind: 'change', event: 'match', prices: [{ category: 'adult', price }] } });
 
-test('a new price is confirmed by the clerk, and cash is rounded', async ({ one }, info) => {
-  const { app, page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+test('a new price is confirmed by the clerk, and cash is rounded', async ({ one }) => {
+  const { app, page } = await openOffice(one);
   await go(page, 'Sell');
   await page.keyboard.press('2');
   const cart = page.getByTestId('cart');
@@ -27,12 +23,9 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ one 
   await expect(sell).toBeDisabled();
   await page.keyboard.press('Enter');
   await expect(cart).toBeVisible();
-  await tidy(page, 'new price');
-  await cleanInThemes(page, 'new price');
-  await page.screenshot({ path: info.outputPath('new-price.png') });
+  await inspect(page, 'new price');
   await resize(app, page, 1024, 600);
   await tidy(page, 'new price, small');
-  await page.screenshot({ path: info.outputPath('new-price-small.png') });
   await resize(app, page, 1280, 800);
   await page.getByRole('button', { name: 'Use the new price: CHF\u00a028.00' }).click();
   await sell.click();
@@ -45,7 +38,6 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ one 
   await expect(page.locator('#sell-why')).toContainText('In cash CHF\u00a012.55');
   await page.getByRole('button', { name: 'CHF\u00a020.00 received' }).click();
   await expect(page.locator('#sell-why')).toContainText('7.45');
-  await page.screenshot({ path: info.outputPath('rounded.png') });
   await sell.click();
   await expect(page.getByTestId('change-due')).toContainText('CHF\u00a07.45');
   await page.getByRole('button', { name: 'Later' }).click();
@@ -53,32 +45,24 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ one 
   const report = page.getByTestId('shift-report');
   await expect(report).toContainText('Cash roundingCHF\u00a00.02');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
-  await page.screenshot({ path: info.outputPath('report.png') });
 });
 
-test('a sale is paid in parts, the card only after the terminal has approved it', async ({ one }, info) => {
-  const { app, page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+test('a sale is paid in parts, the card only after the terminal has approved it', async ({ one }) => {
+  const { app, page } = await openOffice(one);
   await go(page, 'Sell');
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.getByRole('button', { name: 'Part in cash' }).click();
   await typeAmount(page, 'Part in cash', 500);
   await expect(page.getByRole('dialog')).toContainText('CHF\u00a015.00 by card');
-  await page.screenshot({ path: info.outputPath('part.png') });
   await page.keyboard.press('Enter');
   await tidy(page, 'parts');
-  await page.screenshot({ path: info.outputPath('parts.png') });
   await resize(app, page, 1024, 600);
   await tidy(page, 'parts, small');
-  await page.screenshot({ path: info.outputPath('parts-small.png') });
   await resize(app, page, 1280, 800);
   await page.locator('.sell-button').click();
   const charge = page.getByRole('dialog', { name: 'CHF\u00a015.00 by card' });
-  await tidy(page, 'charge');
-  await cleanInThemes(page, 'charge');
-  await page.screenshot({ path: info.outputPath('charge.png') });
+  await inspect(page, 'charge');
   // Enter alone neither sells nor goes back.
   await page.keyboard.press('Enter');
   await expect(charge).toBeVisible();
@@ -91,15 +75,12 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   await expect(report.getByRole('row', { name: /^Card/ })).toContainText('CHF\u00a015.00');
 
   // It was all by card.
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').first().click();
+  await selectSale(page);
   await page.getByRole('button', { name: 'Change payment' }).click();
   await tidy(page, 'correct');
-  await page.screenshot({ path: info.outputPath('correct.png') });
   await page.getByRole('dialog').getByRole('button', { name: 'Card', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await tidy(page, 'details');
-  await page.screenshot({ path: info.outputPath('details.png') });
   await go(page, 'Shift');
   await expect(report).toContainText('Expected in the drawerCHF\u00a0100.00');
 });

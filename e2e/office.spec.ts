@@ -4,30 +4,37 @@ import type { Locator, Page } from '@playwright/test';
 import { ticketCode, verifyCode } from '../main/signing/code';
 import { loadSite } from '../main/site/load';
 import { loadTicketKey } from '../main/site/ticketKeys';
-import type { Request } from '../shared/api/requests';
-import { expect, onlyInElectron, result, test } from './harness/cluster';
-import { call, execute, saveSettings } from './helpers/api';
+import { expect, onlyInElectron, test } from './harness/cluster';
+import { call, execute, executeOk, saveSettings } from './helpers/api';
 import {
   addClerk,
-  chip,
   countAndClose,
   createManager,
+  enterPin,
+  eventTile,
   go,
+  lockScreen,
   openAlone,
+  openOffice,
   openShift,
+  press,
+  printDialog,
+  refund,
+  result,
   scanInGerman,
+  selectSale,
+  sell,
+  sellAndDismiss,
   signIn,
   signOut,
   typeAmount,
 } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { inspect } from './helpers/looks';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 
 /** A box office at one window: first start, drawer, payment, lock, void, gate, events. */
 
-const SITE = ['--event', 'match=100:1200', '--event', 'final=10:500'];
-
-test.use({ site: SITE });
+test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
 /** Moves the page's simulated clock on. It also runs by itself, so make sure that it has arrived. */
 async function skip(page: Page, seconds: number): Promise<void> {
@@ -57,14 +64,11 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByText('Change $6.00')).toBeVisible();
 
   // The cart survives a lock and a reload.
-  await chip(page, 'Maria').click();
-  await page.getByRole('button', { name: /^Lock the screen/ }).click();
+  await lockScreen(page, 'Maria');
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
-  await page.getByLabel('PIN for Maria').fill('9999');
-  await page.keyboard.press('Enter');
+  await enterPin(page, 'Maria', '9999');
   await expect(page.getByTestId('sign-in-failure')).toContainText('Wrong PIN');
-  await page.getByLabel('PIN for Maria').fill('4711');
-  await page.keyboard.press('Enter');
+  await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // Install it before the page loads: this clock could not stop an older timer.
   await page.clock.install();
@@ -80,8 +84,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   await skip(page, 30);
   await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
-  await page.getByLabel('PIN for Maria').fill('4711');
-  await page.keyboard.press('Enter');
+  await enterPin(page, 'Maria', '4711');
   await expect(page.getByTestId('cart')).toContainText('2 × Adult');
   // The simulated clock is minutes ahead. Shortly before midnight, reports would show the next day.
   await page.clock.setSystemTime(Date.now());
@@ -115,33 +118,20 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(z).toContainText('Difference-$1.00');
 
   // Her shift is closed, so no cash can be paid from it.
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').nth(1).click();
-  await page.getByTestId('sale-details').getByRole('button', { name: 'Refund', exact: true }).click();
-  await page.getByRole('button', { name: 'Wrong tickets' }).click();
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
+  await selectSale(page, 1);
+  await refund(page);
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('Maria has none at this kiosk; open one');
   await page.getByRole('dialog').getByRole('button', { name: 'Keep the sale' }).click();
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'live');
 
   // Refund the card sale. Then screen, CSV and PDF must agree.
   await page.getByTestId('sales').getByRole('button').first().click();
-  await page.getByTestId('sale-details').getByRole('button', { name: 'Refund', exact: true }).click();
-  await page.getByRole('button', { name: 'Wrong tickets' }).click();
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
+  await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await go(page, 'Reports');
   await expect(page.locator('.tile strong')).toHaveText(['$24.00', '2', '1', '$12.00']);
   const table = (await readFile(await saved(page, 'CSV', /saved as (.+\.csv)$/), 'utf8')).split('\r\n').map((line) => line.split(','));
-  expect(table[0]).toEqual([
-    '\uFEFFby',
-    'of',
-    'name',
-    'sales',
-    'tickets',
-    'amount',
-    ...['sales', 'tickets', 'amount'].map((what) => `${what} refunded`),
-  ]);
+  expect(table[0]!.join()).toBe('\uFEFFby,of,name,sales,tickets,amount,sales refunded,tickets refunded,amount refunded');
   const figures = ['2', '3', '36.00', '1', '1', '12.00'];
   // All tables have the same totals.
   expect(table.find(([by]) => by === 'total')!.slice(3)).toEqual(figures);
@@ -158,9 +148,7 @@ const ON_PAPER = 'a printed report has the same totals in every table, the same 
 test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one }) => {
   const why = whyNoPdfTools();
   test.skip(why !== null, why ?? '');
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+  const { page } = await openOffice(one);
   await execute(page, { op: 'buy', items: [{ n: 2 }] });
   await go(page, 'Reports');
   const pdf = await saved(page, 'PDF', /Saved as (.+\.pdf)$/);
@@ -182,12 +170,9 @@ test(ON_PAPER, onlyInElectron('it prints the page of its window'), async ({ one 
   for (const part of ['Console', 'Printing', 'CSV', 'Selling']) expect(words).not.toContain(part);
 });
 
-test('a Z report never changes; later cancellations are listed below it', async ({ one }, info) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
-  const ask = async (request: Request) => (await execute(page, request)).ok;
-  expect(await ask({ op: 'buy', id: 'late', items: [{ n: 2 }] })).toBe(true);
+test('a Z report never changes; later cancellations are listed below it', async ({ one }) => {
+  const { page } = await openOffice(one);
+  await executeOk(page, { op: 'buy', id: 'late', items: [{ n: 2 }] });
   await page.getByRole('button', { name: 'Count and close' }).click();
   await countAndClose(page, 10_000);
   const z = page.getByTestId('shift-report');
@@ -203,23 +188,18 @@ test('a Z report never changes; later cancellations are listed below it', async 
     await expect(z).toContainText('Expected without them$100.00');
     await expect(z).toContainText('Difference without them$0.00');
   }
-  await tidy(page, 'z-given-up');
-  await cleanInThemes(page, 'z-given-up');
-  await page.screenshot({ path: info.outputPath('z.png') });
+  await inspect(page, 'z-given-up');
 });
 
 test('the screen is locked after a long sleep, and the cart is kept', async ({ one }) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+  const { page } = await openOffice(one);
   await go(page, 'Sell');
   await page.getByRole('button', { name: '2', exact: true }).click();
   const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
   const open = async () => {
     await expect(page.getByText('Maria’s cart is saved.')).toBeVisible();
-    await page.getByLabel('PIN for Maria').fill('4711');
-    await page.keyboard.press('Enter');
+    await enterPin(page, 'Maria', '4711');
     await expect(cart).toContainText('2 × Adult');
   };
   // Like sleep: time passes, but the page's timers stand still. Load the page with this clock.
@@ -257,12 +237,8 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   // Tom does not see screens that he may not use.
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Sell', 'Holds', 'Sales', 'Printing', 'Shift']);
   await go(page, 'Sell');
-  await page.getByRole('button', { name: '3', exact: true }).click();
-  await page.locator('.sell-button').click();
-  await page.getByRole('button', { name: 'Later' }).click();
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').first().click();
-  const details = page.getByTestId('sale-details');
+  await sellAndDismiss(page, 3);
+  const details = await selectSale(page);
   await expect(details).toBeVisible();
   // Scan an unsold ticket. The previous sale must not stay selected, or it could be voided by mistake.
   const scan = page.locator('.sales-text input');
@@ -271,9 +247,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(page.getByTestId('sales').getByRole('heading', { name: 'No sales found' })).toBeVisible();
   await scan.fill('');
   await page.getByTestId('sales').getByRole('button').first().click();
-  await details.getByRole('button', { name: 'Refund', exact: true }).click();
-  await page.getByRole('button', { name: 'Wrong tickets' }).click();
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
+  await refund(page);
   const manager = page.getByRole('dialog', { name: 'Ask a manager' });
   await manager.getByLabel('PIN').fill('0000');
   await manager.getByRole('button', { name: 'Approve' }).click();
@@ -284,16 +258,14 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(details).toContainText('approved by Maria');
   await expect(details).toContainText('Wrong tickets');
   await go(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText('100 of 100 left');
+  await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
 
   // The same rule applies after a failed print: a manager has to approve.
   await writeFile(path.join(one.data(1), 'tickets'), 'no folder');
-  await page.getByRole('button', { name: '2', exact: true }).click();
-  await page.locator('.sell-button').click();
-  const print = page.getByRole('dialog', { name: 'Print tickets' });
-  await print.getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print.getByRole('alert')).toContainText('tickets');
-  await print.getByRole('button', { name: 'Later' }).click();
+  await sell(page, 2);
+  await press(printDialog(page), 'Print');
+  await expect(printDialog(page).getByRole('alert')).toContainText('tickets');
+  await press(page, 'Later');
   await go(page, 'Printing');
   const failed = page.getByTestId('print-row');
   await failed.getByRole('button', { name: 'Refund', exact: true }).click();
@@ -363,8 +335,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await page.getByRole('button', { name: 'Other amount' }).click();
   await ignores(amount, '0');
   await page.keyboard.press('Escape');
-  await chip(page, 'Maria').click();
-  await dialog.getByRole('button', { name: /^Lock the screen/ }).click();
+  await lockScreen(page, 'Maria');
   await page.getByLabel('PIN for Maria').focus();
   await scanInGerman(page, '4006381333931');
   await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
@@ -373,8 +344,7 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
 
 test('the gate admits a ticket once, says when that was, and recognises invalid codes', async ({ one }) => {
   const { page } = await openAlone(one);
-  await page.getByRole('button', { name: '1', exact: true }).click();
-  await page.locator('.sell-button').click();
+  await sell(page, 1);
   await expect(page.getByRole('dialog').getByRole('img')).toHaveCount(1);
   const sale = /Sale (\d+\.\d+)/.exec((await page.getByRole('dialog').textContent()) ?? '')![1]!;
   const documents = await call(page, 'tickets', sale);
@@ -447,9 +417,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await go(page, 'Sales');
   await scan(code);
   // Void it by hand. The gate then says when and where.
-  await details.getByRole('button', { name: 'Refund', exact: true }).click();
-  await page.getByRole('button', { name: 'Wrong tickets' }).click();
-  await page.getByRole('button', { name: 'Refund the sale' }).click();
+  await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
   await go(page, 'Gate');
   await scan(code);
@@ -459,10 +427,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
 
 test('events are created, changed and closed, but never reduced below the sold tickets', async ({ one }) => {
   const { page } = await openAlone(one);
-  await page.locator('.event', { hasText: 'final' }).click();
-  await page.getByRole('button', { name: '6', exact: true }).click();
-  await page.locator('.sell-button').click();
-  await page.getByRole('button', { name: 'Later' }).click();
+  await sellAndDismiss(page, 6, 'final');
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit final' }).click();
   const dialog = page.getByRole('dialog');
@@ -486,15 +451,14 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Price of category 1').fill('20');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await go(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'match' })).toBeDisabled();
-  await page.locator('.event', { hasText: 'Grand Gala' }).click();
+  await expect(eventTile(page, 'match')).toBeDisabled();
+  await eventTile(page, 'Grand Gala').click();
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.till-amount')).toHaveText('$40.00');
   // Several events in one command.
-  await page.locator('.event', { hasText: 'final' }).click();
+  await eventTile(page, 'final').click();
   await page.locator('.choice', { hasText: 'Child' }).click();
-  await page.getByRole('button', { name: '1', exact: true }).click();
-  await page.locator('.sell-button').click();
+  await sell(page, 1);
   await expect(result(page)).toContainText('Everybody No. 1-2');
   await expect(result(page)).toContainText('Child No. 7');
 });

@@ -3,15 +3,28 @@ import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import { CHANGE_TIMEOUT_MS } from '../shared/commands/fields';
-import { type Cluster, expect, result, sell, test } from './harness/cluster';
+import { type Cluster, expect, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
-import { chip, createManager, go, openAlone, openShift, signIn, signOut, typeAmount } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import {
+  button,
+  chip,
+  createManager,
+  go,
+  openAlone,
+  openShift,
+  result,
+  selectSale,
+  sell,
+  signIn,
+  signOut,
+  typeAmount,
+} from './helpers/clerk';
+import { inspect, tidy } from './helpers/looks';
 
 /** The majority stalls under each action of each screen. The action takes effect once, and its outcome appears without another touch. */
 
-const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true }).last();
+const NO_TICKET = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
 const checking = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
@@ -70,8 +83,7 @@ async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: n
 }
 
 async function fillRefundDialog(page: Page): Promise<Locator> {
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').first().click();
+  await selectSale(page);
   await button(page, 'Refund').click();
   await button(page, 'Customer changed their mind').click();
   return button(page, 'Refund the sale');
@@ -114,44 +126,32 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
     await page.getByLabel('Scan a ticket').fill(code);
     await stalled(cluster, page.locator('.gate-form [type=submit]'), verdict(outcome), verdict('Checking'));
   };
+  const scanDuringStall = async (...codes: readonly string[]) => {
+    await stallNextChange(cluster);
+    for (const code of codes) {
+      await page.getByLabel('Scan a ticket').fill(code);
+      await page.keyboard.press('Enter');
+      await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', code === NO_TICKET ? 'bad' : 'wait');
+    }
+    resume(cluster);
+  };
   await go(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
   await stalled(cluster, button(page, 'Undo scan'), verdict('Undone'), verdict('Checking'));
   // The next guest does not wait for a delayed scan, and is not shown its outcome.
-  await stallNextChange(cluster);
-  for (const [code, shown] of [
-    [tickets[1]!.code, 'wait'],
-    ['not a ticket', 'bad'],
-  ] as const) {
-    await page.getByLabel('Scan a ticket').fill(code);
-    await page.keyboard.press('Enter');
-    await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', shown);
-  }
-  resume(cluster);
+  await scanDuringStall(tickets[1]!.code, NO_TICKET);
   await expect(page.getByTestId('delayed-scans')).toContainText('Checked in · No. 2');
   await expect(dialog(page)).toBeHidden();
   await tidy(page, 'delayed scan');
-  await page.screenshot({ path: test.info().outputPath('gate.png') });
   await button(page, 'OK').click();
   // A guest who scans again after somebody else gets the outcome of the first scan.
-  await stallNextChange(cluster);
-  for (const [code, shown] of [
-    [tickets[2]!.code, 'wait'],
-    ['not a ticket', 'bad'],
-    [tickets[2]!.code, 'wait'],
-  ] as const) {
-    await page.getByLabel('Scan a ticket').fill(code);
-    await page.keyboard.press('Enter');
-    await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', shown);
-  }
-  resume(cluster);
+  await scanDuringStall(tickets[2]!.code, NO_TICKET, tickets[2]!.code);
   await expect(verdict('Checked in')).toBeVisible();
   await expect(page.getByTestId('delayed-scans')).toBeHidden();
   await page.locator('.gate-form .segment').nth(1).click();
   await scan(tickets[1]!.code, 'Checked out');
 
-  await go(page, 'Sales');
-  await page.getByTestId('sales').getByRole('button').first().click();
+  await selectSale(page);
   await button(page, 'Change payment').click();
   await stalled(cluster, button(page, 'Cash'), page.locator('.fact', { hasText: 'Cash' }));
   await stalled(cluster, await fillRefundDialog(page), refunded('$36.00'));
@@ -222,31 +222,25 @@ test('the actions of a manager', async ({ cluster }) => {
   await stalled(cluster, button(page, 'Remove'), text('Kiosk 4 is no longer a member'), working);
 
   // A leader that loses its majority would refuse its own waiting change.
-  await cluster.ask(2, { op: 'change', change: 'leader', kiosk: 2 });
-  await expect.poll(() => cluster.leader(1)).toBe(2);
+  await cluster.makeLeader(2);
   // Kiosk 5 is not running, so this change waits until it is withdrawn.
   await button(page, 'Add kiosk 5').click();
   await expect(working).toContainText('Waiting for kiosk 5');
   await stalled(cluster, button(page, 'Withdraw'), text('Withdrawn. Kiosk 5 was not added'), text('Withdrawing'));
 });
 
-test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }, info) => {
+test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }) => {
   let { page } = await cluster.openSite(1);
   await createManager(page, 'Maria', '4711');
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
   await signOut(page, 'Maria');
   await signIn(page, 'Ann', '1111');
   await openShift(page, 20_000);
-  const look = async (name: string) => {
-    await tidy(page, name);
-    await cleanInThemes(page, name);
-    await page.screenshot({ path: info.outputPath(`${name}.png`) });
-  };
 
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
   await expect(checking(page)).toBeVisible();
-  await look('checking');
+  await inspect(page, 'checking');
   await button(page, 'Continue working').click();
   await (await fillDrawerDialog(page, 'Pay out', 5_000)).click();
   await expect(dialog(page)).toContainText('an earlier attempt was still being checked');
@@ -279,7 +273,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   ({ page } = await cluster.open(1));
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
-  await look('outcome');
+  await inspect(page, 'outcome');
   expect((await call(page, 'view')).session.shift).toMatchObject({ expected: 15_000 });
   await button(page, 'OK').click();
 

@@ -1,30 +1,19 @@
-import type { Page } from '@playwright/test';
-import type { Request } from '../shared/api/requests';
 import { expect, test } from './harness/cluster';
-import { call, execute } from './helpers/api';
-import { createManager, go, openAlone, openShift, resize } from './helpers/clerk';
-import { cleanInThemes, tidy } from './helpers/looks';
+import { call, executeOk } from './helpers/api';
+import { eventTile, go, openOffice, refund, resize, selectSale, sell } from './helpers/clerk';
+import { cleanInThemes, inspect, tidy } from './helpers/looks';
 
 /** Refunds at one window: single tickets, used ones, and those of a cancelled event. */
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
 
-/** Gives the kiosk a request and expects it to be carried out. */
-async function ask(page: Page, request: Request): Promise<void> {
-  expect(await execute(page, request)).toMatchObject({ ok: true });
-}
-
-test('single tickets are refunded, and a used one only by a manager', async ({ one }, info) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
-  await ask(page, { op: 'buy', id: 'three', items: [{ event: 'match', n: 3 }] });
-  await go(page, 'Sales');
-  const details = page.getByTestId('sale-details');
-  await page.getByTestId('sales').getByRole('button').first().click();
+test('single tickets are refunded, and a used one only by a manager', async ({ one }) => {
+  const { page } = await openOffice(one);
+  await executeOk(page, { op: 'buy', id: 'three', items: [{ event: 'match', n: 3 }] });
+  const details = await selectSale(page);
   const sale = (await details.getAttribute('data-sale'))!;
   const tickets = await call(page, 'tickets', sale);
-  await ask(page, { op: 'admit', code: tickets[0]!.code });
+  await executeOk(page, { op: 'admit', code: tickets[0]!.code });
   await expect(details).toContainText('No. 1 used');
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
@@ -32,9 +21,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   await expect(dialog).toContainText('Refund $36.00');
   await expect(dialog).toContainText('One of these tickets was used.');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await tidy(page, 'void');
-  await cleanInThemes(page, 'void');
-  await page.screenshot({ path: info.outputPath('void.png') });
+  await inspect(page, 'void');
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await expect(dialog.getByRole('button', { name: 'Refund 0 tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
@@ -44,34 +31,27 @@ test('single tickets are refunded, and a used one only by a manager', async ({ o
   await expect(page.getByTestId('toast')).toContainText('Give back $12.00 in cash.');
   await expect(details).toContainText('No. 2 refunded');
   await expect(details).toHaveAttribute('data-status', 'live');
-  await page.screenshot({ path: info.outputPath('partly.png') });
 
   // Maria is a manager, so she needs no other PIN. The place of the used ticket stays taken.
-  await details.getByRole('button', { name: 'Refund', exact: true }).click();
-  await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await dialog.getByRole('button', { name: 'Refund the sale' }).click();
+  await refund(page);
   await expect(details).toHaveAttribute('data-status', 'void');
   await go(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText('99 of 100 left');
+  await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
   await go(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('Expected in the drawer$100.00');
 });
 
 test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ one }) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
-  await ask(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
-  await go(page, 'Sales');
-  const details = page.getByTestId('sale-details');
-  await page.getByTestId('sales').getByRole('button').first().click();
+  const { page } = await openOffice(one);
+  await executeOk(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
+  const details = await selectSale(page);
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await expect(dialog).toContainText('Refund $24.00 (Cash)');
   // As at another kiosk.
   const sale = (await details.getAttribute('data-sale'))!;
-  await ask(page, { op: 'payment', sale, payment: { kind: 'card' } });
+  await executeOk(page, { op: 'payment', sale, payment: { kind: 'card' } });
   await dialog.getByRole('button', { name: 'Refund the sale' }).click();
   await expect(dialog.getByRole('alert')).toContainText('was changed meanwhile');
   await expect(dialog).toContainText('Refund $24.00 (Card)');
@@ -80,23 +60,19 @@ test('a sale that was changed while its refund was open refunds nothing until th
   await expect(details).toHaveAttribute('data-status', 'void');
 });
 
-test('a cancelled event lists what is left to refund, one sale after another', async ({ one }, info) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
-  await ask(page, {
+test('a cancelled event lists what is left to refund, one sale after another', async ({ one }) => {
+  const { page } = await openOffice(one);
+  await executeOk(page, {
     op: 'buy',
-    id: 'both',
     items: [
       { event: 'match', n: 2 },
       { event: 'final', n: 1 },
     ],
   });
-  await ask(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
+  await executeOk(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   await tidy(page, 'event');
-  await page.screenshot({ path: info.outputPath('event.png') });
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
   await expect(page.getByRole('dialog')).toContainText('3 tickets sold so far.');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel this event' }).click();
@@ -105,14 +81,10 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await go(page, 'Sales');
   const line = page.getByTestId('refunds');
   await expect(line).toContainText('2 sales with 3 tickets left to refund, $36.00.');
-  await tidy(page, 'refunds');
-  await cleanInThemes(page, 'refunds');
-  await page.screenshot({ path: info.outputPath('line.png') });
+  await inspect(page, 'refunds');
   await line.getByRole('button', { name: 'Refund' }).click();
   await expect(page.getByRole('dialog')).toContainText('$24.00 of it in cash.');
-  await tidy(page, 'refund-list');
-  await cleanInThemes(page, 'refund-list');
-  await page.screenshot({ path: info.outputPath('list.png') });
+  await inspect(page, 'refund-list');
   const due = page.getByTestId('due-refund');
   for (const [left, text] of [
     [1, 'Refund 2 tickets'],
@@ -127,10 +99,8 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   await expect(line).toBeHidden();
 });
 
-test('a category with a quota sells no more than that', async ({ one }, info) => {
-  const { page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+test('a category with a quota sells no more than that', async ({ one }) => {
+  const { page } = await openOffice(one);
   await go(page, 'Events');
   await page.getByRole('button', { name: 'Edit match' }).click();
   const dialog = page.getByRole('dialog');
@@ -139,25 +109,20 @@ test('a category with a quota sells no more than that', async ({ one }, info) =>
   await dialog.getByLabel('Price of category 2').fill('5');
   await dialog.getByLabel('Quota of category 2').fill('2');
   await tidy(page, 'quota');
-  await page.screenshot({ path: info.outputPath('quota.png') });
   await dialog.getByRole('button', { name: 'Save' }).click();
   await go(page, 'Sell');
   const child = page.getByRole('button', { name: /^Child/ });
   await expect(child).toContainText('2 left');
   await child.click();
-  await page.getByRole('button', { name: '3', exact: true }).click();
-  await page.locator('.sell-button').click();
+  await sell(page, 3);
   await expect(page.getByText('Only 2 Child tickets left for match')).toBeVisible();
-  await page.screenshot({ path: info.outputPath('refused.png') });
-  await ask(page, { op: 'buy', items: [{ event: 'match', category: 'child', n: 2 }] });
+  await executeOk(page, { op: 'buy', items: [{ event: 'match', category: 'child', n: 2 }] });
   await expect(child).toBeDisabled();
   await expect(child).toContainText('0 left');
 });
 
-test('a drawer is counted before it is closed, and a difference asks once more', async ({ one }, info) => {
-  const { app, page } = await openAlone(one);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 10_000);
+test('a drawer is counted before it is closed, and a difference asks once more', async ({ one }) => {
+  const { app, page } = await openOffice(one);
   await page.getByRole('button', { name: 'Count and close' }).click();
   const dialog = page.getByRole('dialog');
   // What is expected is hidden.
@@ -168,14 +133,9 @@ test('a drawer is counted before it is closed, and a difference asks once more',
   await expect(dialog).toContainText('Counted $80.00');
   await dialog.getByRole('button', { name: 'Close the shift' }).click();
   await expect(dialog.getByRole('status')).toContainText('The count doesn’t match the expected amount.');
-  for (const [width, height] of [
-    [1280, 800],
-    [1024, 600],
-  ] as const) {
-    await resize(app, page, width, height);
-    await tidy(page, `count ${width}`);
-    await page.screenshot({ path: info.outputPath(`count-${width}.png`) });
-  }
+  await tidy(page, 'count');
+  await resize(app, page, 1024, 600);
+  await tidy(page, 'count, small');
   await cleanInThemes(page, 'count');
   await dialog.getByRole('button', { name: 'Count again' }).click();
   await dialog.getByRole('spinbutton', { name: '$10.00' }).focus();

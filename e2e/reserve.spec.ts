@@ -1,22 +1,9 @@
 import type { BuyResponse } from '../shared/commands/buy';
 import { Cable } from './harness/cable';
-import { test as base, expect, result } from './harness/cluster';
+import { test as base, expect } from './harness/cluster';
 import { ask, wholeLog } from './helpers/books';
-import {
-  closeShift,
-  dollars,
-  fillCart,
-  look,
-  type Order,
-  openShift,
-  print,
-  printOpen,
-  type ShownSale,
-  sellAndPrint,
-  signIn,
-  touchSell,
-} from './helpers/boxOffice';
-import { createManager, go } from './helpers/clerk';
+import { closeShift, dollars, fillCart, type Order, type ShownSale, sellAndPrint, signInByTouch, touchSell } from './helpers/boxOffice';
+import { createManager, go, openMessages, openShift, print, printOpen, result } from './helpers/clerk';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '1234' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
@@ -90,8 +77,8 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await cluster.close(1);
     ({ page } = await cluster.open(1));
     await expect(bar()).toContainText('Cut off: 3 tickets left here');
-    await signIn(page, ANN);
-    const open = await look(page);
+    await signInByTouch(page, ANN);
+    const open = await openMessages(page);
     await printOpen(page, open, here.at(-1)!.sale);
     await open.getByRole('button', { name: 'Close' }).click();
     await fillCart(page, tickets(4));
@@ -105,7 +92,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     cable.repair();
     await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
     await expect(result(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
-    await (await look(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
+    await (await openMessages(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
     await page.reload();
     await go(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toBeVisible();

@@ -2,11 +2,11 @@ import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { Request } from '../shared/api/requests';
 import type { BuyResponse } from '../shared/commands/buy';
-import { expect, SEASON, sell, test } from './harness/cluster';
+import { expect, SEASON, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute, saveSettings } from './helpers/api';
-import { createManager, go, openAlone, openShift, resize, type ScreenName } from './helpers/clerk';
-import { APART, cleanInThemes, SIZES, TARGET, tidy } from './helpers/looks';
+import { createManager, go, openAlone, openShift, press, print, resize, type ScreenName, sell } from './helpers/clerk';
+import { APART, inspect, SIZES, TARGET, tidy } from './helpers/looks';
 
 /** Checks every screen in all themes, languages and sizes: axe's rules, touch targets, and cut-off text. */
 
@@ -38,14 +38,7 @@ async function busy(page: Page, printed: boolean): Promise<void> {
     ['Long Beach', 10],
   ] as const) {
     await sell(page, n, event);
-    const dialog = page.getByRole('dialog');
-    if (!printed) {
-      await dialog.getByRole('button', { name: 'Later' }).click();
-      continue;
-    }
-    await dialog.getByRole('button', { name: 'Print', exact: true }).click();
-    await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
-    await dialog.getByRole('button', { name: 'Done' }).click();
+    await (printed ? print(page) : press(page, 'Later'));
   }
   for (let sale = 0; sale < 10; sale += 1) await execute(page, { op: 'buy', items: [{ n: 100 }], payment: { kind: 'card' } });
   const { sale, event, tickets } = (await execute(page, { op: 'buy', items: [{ n: 3 }] })) as BuyResponse;
@@ -75,18 +68,14 @@ async function* screens(page: Page): AsyncGenerator<string> {
   }
 }
 
-test('axe finds nothing on any screen of an office, in three themes', async ({ one }, info) => {
+test('axe finds nothing on any screen of an office, in three themes', async ({ one }) => {
   const { page } = await openAlone(one);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await busy(page, true);
-  for await (const name of screens(page)) {
-    await page.screenshot({ path: info.outputPath(`${name}.png`) });
-    await tidy(page, name);
-    await cleanInThemes(page, name);
-  }
+  for await (const name of screens(page)) await inspect(page, name);
 });
 
-test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at all sizes, in German`, async ({ one }, info) => {
+test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at all sizes, in German`, async ({ one }) => {
   const { app, page } = await openAlone(one);
   await busy(page, false);
   await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 5, printsAtOnce: false });
@@ -95,8 +84,6 @@ test(`targets are ${TARGET} px and ${APART} px apart, and nothing is cut off, at
   for await (const name of screens(page)) {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      // The chart follows a new size one frame later.
-      await page.screenshot({ path: info.outputPath(`${name}-${width}x${height}.png`) });
       await tidy(page, `${name}, ${width}x${height}`);
     }
   }

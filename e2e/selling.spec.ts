@@ -1,12 +1,14 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { cp, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { expect, onlyInElectron, result, sell, sellAndDismiss, test } from './harness/cluster';
-import { execute } from './helpers/api';
-import { go } from './helpers/clerk';
+import { freePorts } from '../scripts/ports.mjs';
+import { expect, onlyInElectron, runInPage, test } from './harness/cluster';
+import { runProgram } from './harness/process';
+import { execute, executeOk } from './helpers/api';
+import { eventTile, go, openAlone, press, printDialog, result, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
 import { Keys } from './helpers/keys';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
-// `npm test` runs only this file, so its tests are shared among the workers.
+// `npm test` runs only this spec, so its tests are shared among the workers.
 test.describe.configure({ mode: 'parallel' });
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
@@ -16,7 +18,7 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   await expect(result(page)).toHaveAttribute('data-state', 'sold');
   await expect(result(page)).toContainText('Tickets 1-2');
   await expect(result(page)).toContainText('$24.00');
-  const dialog = page.getByRole('dialog', { name: 'Print tickets' });
+  const dialog = printDialog(page);
   await expect(dialog.getByRole('img')).toHaveCount(2);
   await expect(dialog.getByRole('button', { name: 'Print' })).toBeFocused();
   await page.keyboard.press('Enter');
@@ -33,10 +35,10 @@ test('golden path: four clicks from an event to printed tickets, visible at ever
   // The last sale stays visible, and a second Enter does not sell again.
   await page.keyboard.press('Enter');
   await expect(result(page)).toContainText('Tickets 1-2');
-  for (const id of [2, 3]) await expect(cluster.page(id).locator('.event', { hasText: 'match' })).toContainText('98 of 100 left');
+  for (const id of [2, 3]) await expect(eventTile(cluster.page(id), 'match')).toContainText('98 of 100 left');
 });
 
-test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }, info) => {
+test("the leader's window is closed during sales: the others continue, and it catches up when reopened", async ({ cluster }) => {
   await cluster.openSite(1, 2, 3);
   const leader = await cluster.leader(1);
   const [other = 0, third = 0] = [1, 2, 3].filter((id) => id !== leader);
@@ -51,11 +53,10 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(dots('away')).toHaveCount(1);
   const agreed = result(cluster.page(other)).locator('.agreement');
   await expect(agreed).toHaveAccessibleName('Kiosks that agree: 2 of 3');
-  await cluster.page(other).screenshot({ path: info.outputPath('away.png') });
   await cluster.open(leader);
   await cluster.selling(leader);
   await expect(dots('has')).toHaveCount(3);
-  await expect(cluster.page(leader).locator('.event', { hasText: 'match' })).toContainText('94 of 100 left');
+  await expect(eventTile(cluster.page(leader), 'match')).toContainText('94 of 100 left');
   expect(await sellAndDismiss(cluster.page(leader), 1)).toBe('Ticket 7');
   // A kiosk that hangs is still linked. Its dot fades, but it did agree to the sale before.
   cluster.signal(third, 'SIGSTOP');
@@ -63,30 +64,38 @@ test("the leader's window is closed during sales: the others continue, and it ca
   await expect(agreed).toHaveAccessibleName('Kiosks that agree: 3 of 3');
 });
 
-test('two more kiosks are started and added from the window', async ({ cluster }) => {
-  await cluster.openSite(1, 2, 3);
-  await sellAndDismiss(cluster.page(2), 4);
-  await cluster.openAll([4, 5]);
-  const page = cluster.page(2);
+test('two more kiosks are added from the window: one from the site file, and an unknown one that calls the others', async ({ cluster }) => {
+  const { page } = await cluster.openSite(1);
+  await sellAndDismiss(page, 4);
   await go(page, 'Kiosks');
+  const card = (id: number) => page.getByTestId(`kiosk-${id}`);
+  await expect(card(1)).toBeVisible();
+  await expect(card(6)).toBeHidden();
+  // Kiosk 6 is on another machine, with a newer site file than the others.
+  const folder = path.join(cluster.folder, 'newcomer');
+  await cp(cluster.siteFolder, folder, { recursive: true });
+  const [port] = await freePorts(1);
+  await runProgram('site', 'add', folder, '--kiosk', '6', '--port', String(port));
+  await Promise.all([cluster.open(4), cluster.start(6, { args: ['--site', path.join(folder, 'site.json')] })]);
+  await expect(card(6)).toContainText(`127.0.0.1:${port}`);
+  // Each kiosk reports its own printer.
+  for (const id of [1, 4]) await expect(card(id)).toContainText('PDF to a folder');
   const keys = new Keys(page);
-  // As each kiosk says itself.
-  for (const id of [1, 2, 3, 4, 5]) await expect(page.getByTestId(`kiosk-${id}`)).toContainText('PDF to a folder');
-  for (const id of [4, 5]) {
+  for (const id of [4, 6]) {
     await keys.use(`Add kiosk ${id}`);
-    await expect(page.getByTestId(`kiosk-${id}`)).toHaveAttribute('data-standing', 'member');
+    await expect(card(id)).toHaveAttribute('data-standing', 'member');
     await expect(page.getByTestId('change-result')).toHaveAttribute('data-state', 'done');
   }
   await expect(page.getByTestId('majority-bar')).toContainText('5 of 5 kiosks');
+  const changes = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
+  await expect(changes.first()).toContainText('Add kiosk 6Members 1 2 3 4 6');
   // They know the earlier sales. Now three of five kiosks are needed.
-  expect(await sellAndDismiss(cluster.page(5), 1)).toBe('Ticket 5');
-  await cluster.close(1);
-  await cluster.close(3);
+  expect(await cluster.askUntilOk(6, { op: 'buy', id: 'new', items: [{ n: 1 }] })).toMatchObject({ tickets: [5] });
+  await cluster.endAll([2, 3]);
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 6');
-  // Remove one again.
-  await keys.use('Remove kiosk 1');
+  await keys.use('Remove kiosk 2');
   await keys.use('Remove');
-  await expect(page.getByTestId('kiosk-1')).not.toHaveAttribute('data-standing', 'member');
+  await expect(card(2)).not.toHaveAttribute('data-standing', 'member');
 });
 
 test('one kiosk of three refuses to sell and says why, until a second one returns', async ({ cluster }) => {
@@ -107,12 +116,8 @@ test('one kiosk of three refuses to sell and says why, until a second one return
   await expect(page.locator('.sell-button')).toBeDisabled();
   // The console answers with text, at once.
   await go(page, 'Console');
-  await page.getByRole('textbox', { name: 'Command' }).fill('buy 1');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('log')).toContainText('buy: no_majority: nothing was sold');
-  await page.getByRole('textbox', { name: 'Command' }).fill('show');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('log')).toContainText('last known, not confirmed');
+  expect(await runInConsole(page, 'buy 1')).toContain('buy: no_majority: nothing was sold');
+  expect(await runInConsole(page, 'show')).toContain('last known, not confirmed');
   cluster.runHeadless(2);
   await cluster.selling(3);
   await go(page, 'Sell');
@@ -124,13 +129,10 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
   const first = cluster.page(1);
   const second = cluster.page(2);
   const pages = [first, second];
-  for (const n of [8, 1]) {
-    await sell(first, n, 'final');
-    await first.getByRole('button', { name: 'Later' }).click();
-  }
+  await executeOk(first, { op: 'buy', items: [{ event: 'final', n: 9 }] });
   for (const page of pages) {
-    await page.locator('.event', { hasText: 'final' }).click();
-    await expect(page.locator('.event', { hasText: 'final' })).toContainText('Only 1 left');
+    await eventTile(page, 'final').click();
+    await expect(eventTile(page, 'final')).toContainText('Only 1 left');
     await page.getByRole('button', { name: '1', exact: true }).click();
     await expect(page.locator('.sell-button')).toBeEnabled();
   }
@@ -155,29 +157,45 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
   await expect(async () => {
     const states = await Promise.all(pages.map((page) => result(page).getAttribute('data-state')));
     expect(states.sort()).toEqual(['refused', 'sold']);
-  }).toPass({ timeout: 30_000 });
+  }).toPass();
   const loser = (await result(first).getAttribute('data-state')) === 'refused' ? first : second;
   await expect(result(loser)).toContainText('sold out');
-  await expect(loser.locator('.event', { hasText: 'final' })).toContainText('Sold out');
-  await expect(loser.locator('.event', { hasText: 'final' })).toBeDisabled();
+  await expect(eventTile(loser, 'final')).toContainText('Sold out');
+  await expect(eventTile(loser, 'final')).toBeDisabled();
 });
 
-test('a past event is replaced by the next one', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
-  const action = { kind: 'change', event: 'match', starts: '2026-11-28T19:00:00-08:00' } as const;
-  expect(await execute(page, { op: 'event', action })).toMatchObject({ ok: true });
+test('the next event is sold first, and a past one only after a manager has reopened it', async ({ one }) => {
+  const inHours = (hours: number) => `${new Date(Date.now() + hours * 3_600_000).toISOString().slice(0, 19)}Z`;
+  await one.editSite((site) => {
+    const match = (id: string, name: string, hours: number) => ({ ...site.events[0]!, id, name, starts: inHours(hours) });
+    return { ...site, events: [match('last', 'Last match', -7 * 24), match('next', 'Next match', 50), match('tonight', 'Tonight', -0.5)] };
+  });
+  const { page } = await openAlone(one);
+  const names = page.locator('.event .event-name');
+  await expect(names).toHaveText(['Tonight', 'Next match']);
+  await expect(page.locator('.event').first()).toHaveAttribute('aria-pressed', 'true');
+  await sellAndDismiss(page, 2);
+  await expect(result(page)).toContainText('Tonight');
+  await go(page, 'Events');
+  await expect(page.getByTestId('event-last')).toBeHidden();
+  await page.getByText('Past events (1)').click();
+  await press(page, 'Edit Last match', 'Cancel', 'Open Last match');
+  await expect(page.getByTestId('toast')).toContainText('on sale');
+  await go(page, 'Sell');
+  await expect(names).toHaveText(['Tonight', 'Next match', 'Last match']);
+  // When tonight's event is over, the next one takes its place.
+  await executeOk(page, { op: 'event', action: { kind: 'change', event: 'tonight', starts: inHours(-48) } });
   await page.reload();
-  await expect(page.locator('.event').first()).toContainText('final');
+  await expect(names.first()).toHaveText('Next match');
   await sell(page, 1);
-  await expect(result(page)).toContainText('final');
-  expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'final' });
+  await expect(result(page)).toContainText('Next match');
+  expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'next' });
 });
 
-test('if too few tickets are left, the rest is offered and sold with one click', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
-  await sell(page, 8, 'final');
-  await page.getByRole('button', { name: 'Later' }).click();
-  await page.locator('.event', { hasText: 'final' }).click();
+test('if too few tickets are left, the rest is offered and sold with one click', async ({ one }) => {
+  const { page } = await openAlone(one);
+  await sellAndDismiss(page, 8, 'final');
+  await eventTile(page, 'final').click();
   // The second click once crashed the page.
   await page.getByRole('button', { name: '2', exact: true }).click();
   await sell(page, 5);
@@ -189,13 +207,12 @@ test('if too few tickets are left, the rest is offered and sold with one click',
 
 const CHECKING = 'a sale without an answer is "checking", also after a reload and a crash of the page, until the answer arrives (S19)';
 test(CHECKING, onlyInElectron('it crashes the page, which the main process then loads again'), async ({ cluster }) => {
-  await cluster.openSite(1, 2, 3);
-  const leader = await cluster.leader(1);
-  const others = [1, 2, 3].filter((id) => id !== leader);
-  const { app, page } = cluster.kiosk(leader);
+  const { app, page } = await cluster.openSite(1);
+  await cluster.makeLeader(1);
+  const others = [2, 3];
   await page.getByRole('button', { name: '4', exact: true }).click();
   // The others are paused while the sale is in the leader's journal, so its outcome is unknown.
-  await cluster.stallAtNextAction(leader, others);
+  await cluster.stallAtNextAction(1, others);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await expect(result(page)).toContainText('Checking');
@@ -213,30 +230,22 @@ test(CHECKING, onlyInElectron('it crashes the page, which the main process then 
         webContents.forcefullyCrashRenderer();
       }),
   );
-  // Playwright does not control a page after a crash. Use the new one through its window.
-  const shows = (selector: string, property = 'textContent') =>
-    app.evaluate(
-      ({ BrowserWindow }, script) =>
-        BrowserWindow.getAllWindows()
-          .find((window) => window.isVisible())!
-          .webContents.executeJavaScript(script) as Promise<string | undefined>,
-      `document.querySelector(${JSON.stringify(selector)})?.${property}`,
-    );
+  const shows = (selector: string, property = 'textContent') => runInPage(app, `document.querySelector('${selector}')?.${property}`);
   await expect.poll(() => shows('[data-testid="result"]', 'dataset.state')).toBe('checking');
-  expect(await shows('.till-amount')).toBe('$36.00');
+  await expect.poll(() => shows('.till-amount')).toBe('$36.00');
   for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect.poll(() => shows('dialog[open]'), { timeout: 30_000 }).toMatch(/Sale \d+\.\d+ · 4 tickets/);
+  await expect.poll(() => shows('dialog[open]')).toMatch(/Sale \d+\.\d+ · 4 tickets/);
   await expect.poll(() => shows('.event')).toContain('96 of 100 left');
-  expect(await shows('[data-testid="cart"]')).toContain('3 × Adult');
+  await expect.poll(() => shows('[data-testid="cart"]')).toContain('3 × Adult');
 });
 
-test('printed tickets are readable, and their code is signed by the site', async ({ cluster }) => {
+test('printed tickets are readable, and their code is signed by the site', async ({ one }) => {
   const why = whyNoPdfTools();
   test.skip(why !== null, why ?? '');
-  const { page } = await cluster.openSite(1);
+  const { page } = await openAlone(one);
   await sell(page, 3, 'match');
-  const dialog = page.getByRole('dialog', { name: 'Print tickets' });
-  const folder = path.join(cluster.data(1), 'tickets');
+  const dialog = printDialog(page);
+  const folder = path.join(one.data(1), 'tickets');
   await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   await expect(dialog.getByTestId('print-job')).toContainText('Saved as');
   const [tickets = ''] = await readdir(folder);
@@ -249,7 +258,7 @@ test('printed tickets are readable, and their code is signed by the site', async
   const ofSale = { ok: true, event: 'match', sale: expect.stringMatching(/^\d+\.1$/), secret: expect.any(Number) };
   const expected = [1, 2, 3].map((number) => ({ ...ofSale, number }));
   const codes = await scanCodes(path.join(folder, tickets));
-  expect(await Promise.all([...codes].map((code) => verifyCode(code, cluster.siteFile)))).toEqual(expect.arrayContaining(expected));
+  expect(await Promise.all([...codes].map((code) => verifyCode(code, one.siteFile)))).toEqual(expect.arrayContaining(expected));
   // An A4 sheet has the same codes, and says that these are copies.
   await dialog.getByLabel('Paper').selectOption({ label: 'A4' });
   await dialog.getByRole('button', { name: 'Print copies' }).click();
@@ -273,8 +282,8 @@ test('printed tickets are readable, and their code is signed by the site', async
   expect([...(await scanCodes(path.join(folder, sheet)))].sort()).toEqual([...codes].sort());
 });
 
-test('keys work as soon as the screen is visible', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
+test('keys work as soon as the screen is visible', async ({ one }) => {
+  const { page } = await openAlone(one);
   await page.addInitScript(() => {
     const observer = new MutationObserver(() => {
       if (document.querySelector('.event') === null) return;

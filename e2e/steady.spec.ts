@@ -1,20 +1,24 @@
 import type { Page } from '@playwright/test';
-import { test as base, Cluster, expect, result, SEASON, sell } from './harness/cluster';
+import { expect, SEASON, test } from './harness/cluster';
 import { call, execute, saveSettings } from './helpers/api';
-import { addClerk, createManager, go, openAlone, openShift, resize, signIn, signOut } from './helpers/clerk';
+import {
+  addClerk,
+  createManager,
+  eventTile,
+  go,
+  openAlone,
+  openShift,
+  resize,
+  result,
+  sellAndDismiss,
+  signIn,
+  signOut,
+} from './helpers/clerk';
 import { SIZES, tidy } from './helpers/looks';
 
 /** Nothing on the Sell screen moves, so that a touch never lands on another key; and all that a sale needs is on screen. */
 
-const test = base.extend<{ three: Cluster }>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern
-  three: async ({}, use) => {
-    const cluster = await Cluster.make(SEASON, 3, 3);
-    await cluster.openSite(1, 2, 3);
-    await use(cluster);
-    await cluster.remove();
-  },
-});
+test.use({ site: SEASON });
 
 /** The places of all keys, of Sell, and of what lies around them. */
 function places(page: Page): Promise<readonly string[]> {
@@ -55,8 +59,8 @@ function hidden(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', async ({ three }, info) => {
-  const { app, page } = three.kiosk(1);
+test('keys, cart, payment and Sell keep their places, whatever happens, and are on screen at every size', async ({ cluster }) => {
+  const { app, page } = await cluster.openSite(1);
   const first = new Map<string, readonly string[]>();
   const steady = async (when: string) => {
     for (const [width, height] of SIZES) {
@@ -71,7 +75,6 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
       if (!first.has(size)) first.set(size, now);
       expect.soft(now, `${when}, ${size}`).toEqual(first.get(size));
       expect.soft(when === 'all events are over' ? [] : await hidden(page), `hidden: ${when}, ${size}`).toEqual([]);
-      await page.screenshot({ path: info.outputPath(`${when}-${size}.png`) });
     }
     await resize(app, page, 1366, 768);
   };
@@ -83,14 +86,9 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await openShift(page, 10_000);
   await go(page, 'Sell');
   for (let line = 0; line < 10; line += 1) {
-    await page
-      .locator('.event')
-      .nth(Math.floor(line / 3))
-      .click();
-    await page
-      .locator('.categories .choice')
-      .nth(line % 3)
-      .click();
+    const [event, category] = [Math.floor(line / 3), line % 3];
+    await page.locator('.event').nth(event).click();
+    await page.locator('.categories .choice').nth(category).click();
     await page.getByRole('button', { name: '2', exact: true }).click();
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
     if ([1, 4, 10].includes(line + 1)) await steady(`${line + 1} lines`);
@@ -101,32 +99,31 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await page.keyboard.press('Escape');
   await expect(page.locator('.event').first(), 'the next customer starts with tonight').toHaveAttribute('aria-pressed', 'true');
   for (const sales of ['1 sale is', '2 sales are']) {
-    await sell(page, 1, 'UCLA');
-    await page.getByRole('button', { name: 'Later' }).click();
+    await sellAndDismiss(page, 1, 'UCLA');
     await expect(page.getByTestId('open-sales')).toContainText(`${sales} not printed`);
   }
   await steady('not printed');
 
-  await three.close(3);
+  await cluster.end(3);
   await expect(page.getByTestId('majority-bar')).toContainText('2 of 3 kiosks');
-  await three.selling(1);
+  await cluster.selling(1);
   await steady('a kiosk has died');
   await page.getByRole('button', { name: '4', exact: true }).click();
-  await three.stallAtNextAction(1, [2]);
+  await cluster.stallAtNextAction(1, [2]);
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await steady('checking');
   await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'cut_off');
   await steady('no majority');
-  three.signal(2, 'SIGCONT');
-  await three.selling(1);
+  cluster.signal(2, 'SIGCONT');
+  await cluster.selling(1);
   await page.getByRole('button', { name: 'Later' }).click();
   await steady('the majority is back');
 
   const { events } = await call(page, 'view');
   const sold = events.find((event) => event.sold > 0)!;
   await alter(sold.id, { capacity: sold.sold });
-  await expect(page.locator('.event', { hasText: 'UCLA' })).toContainText('Sold out');
+  await expect(eventTile(page, 'UCLA')).toContainText('Sold out');
   await steady('sold out');
   for (const { id } of events) await alter(id, { starts: '2020-11-28T19:00:00-08:00' });
   await expect(page.getByText('All events are over')).toBeVisible();
@@ -134,8 +131,6 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await expect(result(page)).toContainText('Sold');
   await steady('all events are over');
 });
-
-test.use({ site: SEASON });
 
 /** The largest letters that can be seen, and how much of the change is covered by a dialog. */
 function change(page: Page) {
@@ -153,7 +148,7 @@ function change(page: Page) {
   });
 }
 
-test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ one }, info) => {
+test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ one }) => {
   const { app, page } = await openAlone(one);
   await createManager(page, 'Maria Lopez', '4711');
   await addClerk(page, 'Tom Fischer', '0815', ['Sell']);
@@ -178,7 +173,6 @@ test('three touches sell and print a ticket, the change is the largest on screen
     await resize(app, page, width, height);
     expect.soft(await change(page), `${width}x${height}`).toEqual({ largest: true, whole: true, covered: false });
     await tidy(page, `print, ${width}x${height}`);
-    await page.screenshot({ path: info.outputPath(`print-${width}x${height}.png`) });
   }
   await page.getByRole('button', { name: 'Later' }).click();
   await expect(result(page)).toContainText('Not printed');
@@ -196,18 +190,19 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await expect(result(page)).toHaveAttribute('data-state', 'undone');
   await expect(page.getByTestId('change-due')).toContainText('$15.00');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page.locator('.event', { hasText: 'UCLA' })).toContainText('1,198 of 1,200 left');
+  await expect(eventTile(page, 'UCLA')).toContainText('1,198 of 1,200 left');
 });
 
-test('a touch on Sell during a change of leader waits, and sells once', async ({ three }) => {
-  const leader = await three.leader(1);
-  const { page } = three.kiosk([1, 2, 3].find((id) => id !== leader)!);
+test('a touch on Sell during a change of leader waits, and sells once', async ({ cluster }) => {
+  const { page } = await cluster.openSite(1);
+  const leader = 2;
+  await cluster.makeLeader(leader);
   await page.getByRole('button', { name: '3', exact: true }).click();
-  three.signal(leader, 'SIGSTOP');
+  cluster.signal(leader, 'SIGSTOP');
   await page.locator('.sell-button').click();
   await expect(result(page)).toContainText('Tickets 1-3');
   // The old leader may have the first try. It does not count again.
-  three.signal(leader, 'SIGCONT');
+  cluster.signal(leader, 'SIGCONT');
   await expect(page.getByTestId('majority-bar')).toContainText('3 of 3 kiosks');
-  await expect(page.locator('.event', { hasText: 'UCLA' })).toContainText('1,197 of 1,200 left');
+  await expect(eventTile(page, 'UCLA')).toContainText('1,197 of 1,200 left');
 });

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { BY_HAND, go, openAlone, resize } from './helpers/clerk';
+import { BY_HAND, go, openAlone, resize, result, sell, sellAndDismiss } from './helpers/clerk';
 import { cleanInThemes, SIZES } from './helpers/looks';
 
 /** What a kiosk brings along for a bare touchscreen: a keyboard, sounds and a font. */

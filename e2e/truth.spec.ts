@@ -1,41 +1,41 @@
-import { readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
 import type { BuyResponse } from '../shared/commands/buy';
-import { type Cluster, expect, result, sell, sellAndDismiss, test } from './harness/cluster';
+import { type Cluster, expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { go, resize } from './helpers/clerk';
+import {
+  button,
+  closeFinished,
+  eventTile,
+  go,
+  openMessages,
+  press,
+  print,
+  printDialog,
+  resize,
+  result,
+  runInConsole,
+  sell,
+  sellAndDismiss,
+} from './helpers/clerk';
 import { Keys } from './helpers/keys';
+import { expectAccessible, tidy } from './helpers/looks';
+import { pdfsIn } from './helpers/paper';
 
 /** What the window shows while an outcome is unknown, and afterwards; and what it offers after data or members were lost. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
-const SITE = [1, 2, 3];
+const OTHERS = [2, 3];
 
 function strip(page: Page) {
   return page.getByTestId('open-sales');
 }
 
-async function look(page: Page) {
-  await page.getByRole('button', { name: 'View', exact: true }).click();
-  return page.getByRole('dialog', { name: 'Messages' });
-}
-
-async function type(page: Page, line: string, answer: string | RegExp) {
-  await page.getByRole('textbox', { name: 'Command' }).fill(line);
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.console-entry').last()).toContainText(answer);
-}
-
-async function left(page: Page, text: string) {
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText(text);
-}
-
-async function printedFiles(cluster: Cluster, id: number): Promise<readonly string[]> {
-  return readdir(path.join(cluster.data(id), 'tickets')).catch(() => []);
+function printedFiles(cluster: Cluster): Promise<readonly string[]> {
+  return pdfsIn(path.join(cluster.data(1), 'tickets'));
 }
 
 /** Earlier sales, some voided and some printed. The log knows their state. */
@@ -47,34 +47,53 @@ async function tradeBefore(page: Page): Promise<void> {
   for (const op of ['print', 'confirm'] as const) expect(await execute(page, { op, sale, tickets })).toMatchObject({ ok: true });
 }
 
-/** A kiosk sells four tickets while the others are paused, so the outcome is unknown. */
-async function sellIntoTheDark(
-  cluster: Cluster,
-  seller: 'follower' | 'leader' = 'follower',
-  before: (page: Page) => Promise<void> = async () => undefined,
-): Promise<{ readonly clerk: number; readonly others: readonly number[] }> {
-  await cluster.openSite(...SITE);
-  const leader = await cluster.leader(1);
-  const clerk = seller === 'leader' ? leader : SITE.find((id) => id !== leader)!;
-  const others = SITE.filter((id) => id !== clerk);
-  const page = cluster.page(clerk);
-  await before(page);
-  await page.getByRole('button', { name: '4', exact: true }).click();
-  await cluster.stallAtNextAction(clerk, others);
-  await page.locator('.sell-button').click();
+/** Kiosk 1 sells four tickets while the others are paused, so the outcome is unknown. Returns its page. */
+async function sellDuringStall(cluster: Cluster, role: 'follower' | 'leader', before?: (page: Page) => Promise<void>): Promise<Page> {
+  const { page } = await cluster.openSite(1);
+  await cluster.makeLeader(role === 'leader' ? 1 : 2);
+  await before?.(page);
+  await cluster.stallAtNextAction(1, OTHERS);
+  await sell(page, 4);
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
-  return { clerk, others };
+  return page;
+}
+
+function resume(cluster: Cluster): void {
+  for (const id of OTHERS) cluster.signal(id, 'SIGCONT');
+}
+
+/** Sells two tickets at kiosk 1, and fails to print them, because a file is in the place of the ticket folder. */
+async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
+  const page = cluster.page(1);
+  await writeFile(path.join(cluster.data(1), 'tickets'), '');
+  await sell(page, 2);
+  await press(printDialog(page), 'Print');
+  await expect(printDialog(page).getByRole('alert')).toContainText('could not be saved');
+  // No paper came out, so the next print is no copy.
+  await expect(printDialog(page)).not.toContainText('COPY');
+  await expect(page.locator('.dialog-warning')).toBeHidden();
+}
+
+/** Prints the only unprinted sale from the list of messages, and checks that its tickets are originals. */
+async function printOriginals(page: Page): Promise<void> {
+  const messages = await openMessages(page);
+  await expect(messages).toContainText('tickets 1-2');
+  await press(messages, /Print sale/);
+  await expect(button(printDialog(page), 'Print')).toBeEnabled();
+  await expect(printDialog(page)).not.toContainText('COPY');
+  await print(page);
+  await closeFinished(messages);
+  await expect(strip(page)).toBeHidden();
 }
 
 for (const seller of ['follower', 'leader'] as const) {
   test(`S19: a sale in progress survives a crash of its kiosk, a ${seller}: checking after the restart, then sold, and printed once`, async ({
     cluster,
   }) => {
-    const { clerk, others } = await sellIntoTheDark(cluster, seller, tradeBefore);
-    await cluster.close(clerk);
-    const { page } = await cluster.open(clerk);
+    await sellDuringStall(cluster, seller, tradeBefore);
+    const { page } = await cluster.restart(1);
     await expect(strip(page)).toContainText('1 action is being checked');
-    const dialog = await look(page);
+    const dialog = await openMessages(page);
     // Only that one. The kiosk's own log has the outcome of the earlier ones.
     const row = dialog.getByTestId('delayed-action');
     await expect(row).toHaveAttribute('data-state', 'checking');
@@ -83,111 +102,77 @@ for (const seller of ['follower', 'leader'] as const) {
     await expect(row).toContainText('not known yet');
     // Only the log can end it.
     await expect(row).toHaveAttribute('data-state', 'checking');
-    for (const id of others) cluster.signal(id, 'SIGCONT');
-    await cluster.selling(clerk);
+    resume(cluster);
+    await cluster.selling(1);
     // The others may have received the sale before the power cut. If not, it is sent again. In both cases it is sold once.
-    await expect(row).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+    await expect(row).toHaveAttribute('data-state', 'done');
     await expect(row).toContainText('tickets 2-5');
     await row.getByRole('button', { name: 'Print' }).click();
-    const print = page.getByRole('dialog', { name: 'Print tickets' });
-    await print.getByRole('button', { name: 'Print', exact: true }).click();
-    await expect(print.getByTestId('print-job')).toContainText('Saved as');
-    await print.getByRole('button', { name: 'Done' }).click();
+    await print(page);
     await row.getByRole('button', { name: 'OK' }).click();
-    await expect(dialog).toContainText('All done');
-    await dialog.getByRole('button', { name: 'Close' }).click();
+    await closeFinished(dialog);
     await expect(strip(page)).toBeHidden();
-    await left(page, '95 of 100 left');
-    expect(await printedFiles(cluster, clerk)).toHaveLength(1);
+    await expect(eventTile(page, 'match')).toContainText('95 of 100 left');
+    expect(await printedFiles(cluster)).toHaveLength(1);
   });
 }
 
 test('S22: a sale cancelled without a majority stays cancelled, is not printed, and its tickets are sold elsewhere', async ({
   cluster,
 }) => {
-  const { clerk, others } = await sellIntoTheDark(cluster);
-  const page = cluster.page(clerk);
+  const page = await sellDuringStall(cluster, 'follower');
   await result(page).getByRole('button', { name: 'Cancel this sale' }).click();
   await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
   await expect(result(page)).toContainText('may still count');
   // The cancel survives a reload and a power cut.
   await page.reload();
   await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
-  await cluster.close(clerk);
-  const again = (await cluster.open(clerk)).page;
-  const dialog = await look(again);
+  const { page: again } = await cluster.restart(1);
+  const dialog = await openMessages(again);
   const row = dialog.getByTestId('delayed-action');
   await expect(row).toHaveAttribute('data-state', 'cancelling');
-  for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(row).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
+  resume(cluster);
+  await expect(row).toHaveAttribute('data-state', 'refused');
   await expect(row).toContainText(/nothing was sold/i);
   await row.getByRole('button', { name: 'OK' }).click();
-  await expect(dialog).toContainText('All done');
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await left(again, '100 of 100 left');
-  expect(await sellAndDismiss(cluster.page(others[0]!), 4)).toBe('Tickets 1-4');
-  expect(await printedFiles(cluster, clerk)).toEqual([]);
-});
-
-test('S22: a sale from before a restart can be cancelled in the list', async ({ cluster }) => {
-  const { clerk, others } = await sellIntoTheDark(cluster);
-  await cluster.close(clerk);
-  const { page } = await cluster.open(clerk);
-  const row = (await look(page)).getByTestId('delayed-action');
-  await row.getByRole('button', { name: 'Cancel sale' }).click();
-  await expect(row).toHaveAttribute('data-state', 'cancelling');
-  await expect(row.getByRole('button', { name: 'Cancel sale' })).toBeHidden();
-  for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(row).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
-  await page.keyboard.press('Escape');
-  await expect(strip(page)).toContainText('1 delayed action has finished');
-  await left(page, '100 of 100 left');
+  await closeFinished(dialog);
+  await expect(eventTile(again, 'match')).toContainText('100 of 100 left');
+  expect(await cluster.askUntilOk(2, { op: 'buy', id: 'elsewhere', items: [{ n: 4 }] })).toMatchObject({ tickets: [1, 2, 3, 4] });
+  expect(await printedFiles(cluster)).toEqual([]);
 });
 
 test('S22: the leader cancels its own sale while it is cut off', async ({ cluster }) => {
-  const { clerk: leader, others } = await sellIntoTheDark(cluster, 'leader');
-  const page = cluster.page(leader);
+  const page = await sellDuringStall(cluster, 'leader');
   await result(page).getByRole('button', { name: 'Cancel this sale' }).click();
   await expect(result(page)).toHaveAttribute('data-state', 'cancelling');
-  for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(result(page)).toHaveAttribute('data-state', 'cancelled', { timeout: 30_000 });
+  resume(cluster);
+  await expect(result(page)).toHaveAttribute('data-state', 'cancelled');
   await expect(result(page)).toContainText('Not sold');
   await expect(page.getByRole('dialog')).toBeHidden();
-  await left(page, '100 of 100 left');
+  await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
   expect(await sellAndDismiss(page, 2)).toBe('Tickets 1-2');
-  expect(await printedFiles(cluster, leader)).toEqual([]);
+  expect(await printedFiles(cluster)).toEqual([]);
 });
 
-test('S23: unprinted tickets are offered again after a power cut, and are then printed as copies', async ({ cluster }) => {
-  await cluster.openSite(...SITE);
+test('S23: unprinted tickets are offered again after a power cut, and the log of another kiosk prints copies', async ({ cluster }) => {
+  await cluster.openSite(1, 2);
+  const other = cluster.page(2);
   await sellAndDismiss(cluster.page(1), 2);
-  await sell(cluster.page(2), 1);
-  await cluster.close(1);
-  const { page } = await cluster.open(1);
+  await sellAndDismiss(other, 1);
+  const { page } = await cluster.restart(1);
   await expect(strip(page)).toContainText('1 sale is not printed');
-  const dialog = await look(page);
-  const row = dialog.getByTestId('unprinted-sale');
-  await expect(row).toContainText('tickets 1-2');
   await cluster.selling(1);
-  await row.getByRole('button', { name: /Print sale/ }).click();
-  const print = page.getByRole('dialog', { name: 'Print tickets' });
-  await print.getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print.getByTestId('print-job')).toContainText('Saved as');
-  await print.getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toContainText('All done');
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await expect(strip(page)).toBeHidden();
-  // At another kiosk, from the log. It says beforehand that these are copies.
-  const other = cluster.page(3);
   await go(other, 'Log');
-  const buy = other.locator('.log-row', { hasText: 'Buy 2 × match, Adult' });
-  await buy.getByRole('button', { name: /Print sale/ }).click();
-  const copies = other.getByRole('dialog', { name: 'Print tickets' });
-  await expect(copies).toContainText('They will be marked COPY 1');
-  await copies.getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(copies.getByTestId('print-job')).toContainText('Saved as');
-  await copies.getByRole('button', { name: 'Done' }).click();
   const rows = other.locator('.log-row');
+  await expect(other.locator('.log-state')).toContainText('match 97 of 100 left');
+  await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
+  await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
+  await printOriginals(page);
+  await expect(rows.first()).toContainText('printed');
+  await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
+  await expect(printDialog(other).getByRole('img')).toHaveCount(2);
+  await expect(printDialog(other)).toContainText('They will be marked COPY 1');
+  await print(other);
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+\\.1 → ${copies}`) })).toHaveCount(1);
   // Confirmed once. The copies change nothing.
@@ -195,59 +180,29 @@ test('S23: unprinted tickets are offered again after a power cut, and are then p
 });
 
 test('S23: a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
-  await cluster.openSite(1);
-  const first = cluster.page(1);
-  await sell(first, 2);
-  // A file is in the place of the ticket folder.
-  const folder = path.join(cluster.data(1), 'tickets');
-  await writeFile(folder, '');
-  const print = (page: Page) => page.getByRole('dialog', { name: 'Print tickets' });
-  await print(first).getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print(first).getByRole('alert')).toContainText('could not be saved');
-  await expect(print(first)).not.toContainText('COPY');
-  await print(first).getByRole('button', { name: 'Later' }).click();
+  const first = (await cluster.openSite(1)).page;
+  await sellAndFailToPrint(cluster);
+  await press(first, 'Later');
   await expect(strip(first)).toContainText('1 sale is not printed');
   await cluster.close(1);
-  await rm(folder);
+  await rm(path.join(cluster.data(1), 'tickets'));
   const { page } = await cluster.open(1);
-  const dialog = await look(page);
-  const row = dialog.getByTestId('unprinted-sale');
   await cluster.selling(1);
-  await row.getByRole('button', { name: /Print sale/ }).click();
-  await expect(print(page)).not.toContainText('COPY');
-  await print(page).getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print(page).getByTestId('print-job')).toContainText('Saved as');
-  await print(page).getByRole('button', { name: 'Done' }).click();
-  await expect(dialog).toContainText('All done');
-  expect(await printedFiles(cluster, 1)).toHaveLength(1);
+  await printOriginals(page);
+  expect(await printedFiles(cluster)).toHaveLength(1);
 });
 
 test('S23: tickets that a dead kiosk began to print are offered at another one', async ({ cluster }) => {
   await cluster.openSite(1, 2);
-  const first = cluster.page(1);
-  await writeFile(path.join(cluster.data(1), 'tickets'), '');
-  await sell(first, 2);
-  const print = (page: Page) => page.getByRole('dialog', { name: 'Print tickets' });
-  await print(first).getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print(first).getByRole('alert')).toContainText('could not be saved');
-  // No paper came out, so the next print is no copy.
-  await expect(first.locator('.dialog-warning')).toBeHidden();
+  await sellAndFailToPrint(cluster);
   await cluster.close(1);
-  const other = cluster.page(2);
-  await expect(strip(other)).toContainText('1 sale from an offline kiosk is not printed', { timeout: 30_000 });
+  await expect(strip(cluster.page(2))).toContainText('1 sale from an offline kiosk is not printed');
   await cluster.selling(2);
-  const dialog = await look(other);
-  await dialog.getByRole('button', { name: /Print sale/ }).click();
-  await expect(print(other).getByRole('button', { name: 'Print', exact: true })).toBeEnabled();
-  await expect(print(other)).not.toContainText('COPY');
-  await print(other).getByRole('button', { name: 'Print', exact: true }).click();
-  await expect(print(other).getByTestId('print-job')).toContainText('Saved as');
-  await print(other).getByRole('button', { name: 'Done' }).click();
-  // Confirmed in the log, so no kiosk asks about it any more.
-  await expect(dialog).toContainText('All done');
+  await printOriginals(cluster.page(2));
+  // The print is confirmed in the log, so no kiosk asks about it any more.
   const { page } = await cluster.open(1);
   await cluster.selling(1);
-  await expect(strip(page)).toBeHidden({ timeout: 30_000 });
+  await expect(strip(page)).toBeHidden();
 });
 
 test('S14: a kiosk that lost its data says so, does not vote, and is readmitted from the messages', async ({ cluster }) => {
@@ -275,10 +230,9 @@ test('S14: a kiosk that lost its data says so, does not vote, and is readmitted 
 });
 
 test('S31, S32: the leader is changed, and a kiosk is removed after a confirmation and says so', async ({ cluster }) => {
-  await cluster.openSite(...SITE);
-  const leader = await cluster.leader(1);
-  const [at = 0, next = 0] = SITE.filter((id) => id !== leader);
-  const page = cluster.page(at);
+  const [leader, next] = [2, 3];
+  const { page } = await cluster.openSite(1, leader);
+  await cluster.makeLeader(leader);
   await go(page, 'Kiosks');
   await new Keys(page).use(`Make kiosk ${next} the leader`);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${next} is now the leader`);
@@ -292,7 +246,7 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
   await question.getByRole('button', { name: 'Remove' }).click();
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${leader} is no longer a member`);
   const history = page.getByRole('region', { name: 'Membership changes' }).getByRole('listitem');
-  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members ${at < next ? `${at} ${next}` : `${next} ${at}`}`);
+  await expect(history.first()).toContainText(`Remove kiosk ${leader}Members 1 ${next}`);
   await expect(history.last()).toContainText('The site was opened');
   const removed = cluster.page(leader);
   await expect(removed.getByRole('alert')).toContainText('This kiosk was removed from the site');
@@ -304,9 +258,8 @@ test('S31, S32: the leader is changed, and a kiosk is removed after a confirmati
 });
 
 test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ cluster }) => {
-  await cluster.openSite(...SITE);
-  const leader = await cluster.leader(1);
-  const page = cluster.page(SITE.find((id) => id !== leader)!);
+  const { page } = await cluster.openSite(1);
+  await cluster.makeLeader(2);
   await go(page, 'Kiosks');
   const line = page.getByTestId('change-result');
   await page.getByRole('button', { name: 'Add kiosk 4' }).click();
@@ -325,27 +278,25 @@ test('S33: adding a dead kiosk can be withdrawn, also after a reload', async ({ 
 });
 
 test('S12: a failing disk stops the kiosk with a message, and the others continue to sell', async ({ cluster }) => {
-  await cluster.openSite(...SITE);
+  const { page } = await cluster.openSite(2, 1);
   const journal = path.join(cluster.data(2), 'journal-000001.db');
   await rename(journal, `${journal}.away`);
   await sellAndDismiss(cluster.page(1), 1);
-  const page = cluster.page(2);
   await expect(page.getByRole('alert')).toContainText('This kiosk has stopped');
   // With a code to tell on the phone.
   await expect(page.getByRole('alert')).toContainText(/Kiosk 2 · code \w+$/);
   await expect(page.getByTestId('majority-bar')).toContainText('restart this kiosk');
   await expect(page.locator('.sell-button')).toBeDisabled();
-  expect(await sellAndDismiss(cluster.page(3), 1)).toBe('Ticket 2');
+  expect(await sellAndDismiss(cluster.page(1), 1)).toBe('Ticket 2');
 });
 
 test('the log describes every kind of entry, and shows its age without a majority', async ({ cluster }) => {
-  await cluster.openSite(1);
-  const page = cluster.page(1);
+  const { page } = await cluster.openSite(1);
   await go(page, 'Console');
-  await type(page, 'buy 3 --id first', 'sold tickets 1-3');
-  await type(page, 'cancel first', 'back in the pool');
-  await type(page, 'cancel never-asked', 'nothing was sold, and nothing will be');
-  await type(page, 'buy 2 --id second', 'sold tickets 1-2');
+  expect(await runInConsole(page, 'buy 3 --id first')).toContain('sold tickets 1-3');
+  expect(await runInConsole(page, 'cancel first')).toContain('back in the pool');
+  expect(await runInConsole(page, 'cancel never-asked')).toContain('nothing was sold, and nothing will be');
+  expect(await runInConsole(page, 'buy 2 --id second')).toContain('sold tickets 1-2');
   await go(page, 'Log');
   const row = (text: string) => page.locator('.log-row', { hasText: text });
   await expect(row('Cancel first')).toContainText(/sale \d+\.1 undone, tickets 1-3 back in the pool/);
@@ -353,11 +304,11 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await expect(row('Cancel never-asked')).toContainText('never sold');
   const sale = /sale (\d+\.\d+)/.exec((await row('second').textContent()) ?? '')![1]!;
   await go(page, 'Console');
-  await type(page, `void ${sale} --reason wrong day`, 'for tickets 1-2');
+  expect(await runInConsole(page, `void ${sale} --reason wrong day`)).toContain('for tickets 1-2');
   await go(page, 'Log');
   await expect(row(`Refund sale ${sale}`)).toContainText('(wrong day) → tickets 1-2 refunded');
   await go(page, 'Console');
-  await type(page, 'change address 3 127.0.0.1:1', 'kiosk 3: done');
+  expect(await runInConsole(page, 'change address 3 127.0.0.1:1')).toContain('kiosk 3: done');
   const inForce = /in force from slot (\d+)/.exec((await page.locator('.console-entry').last().textContent()) ?? '')![1];
   await go(page, 'Log');
   await page.getByRole('textbox', { name: 'Go to slot' }).fill(String(Number(inForce) - ALPHA));
@@ -369,7 +320,7 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await expect(state).toContainText(/Not confirmed, \d+ s old/);
   await expect(page.getByTestId('why')).toContainText(/\d+ s old and not confirmed/);
   await go(page, 'Console');
-  await type(page, 'recover e2e nothing-since', 'generation 2 of the site has begun');
+  expect(await runInConsole(page, 'recover e2e nothing-since')).toContain('generation 2 of the site has begun');
   await go(page, 'Log');
   await expect(row('Recovery: generation 2')).toContainText('begins with kiosk 1 alone');
   await expect(state).toContainText('Confirmed');
@@ -378,65 +329,58 @@ test('the log describes every kind of entry, and shows its age without a majorit
 });
 
 const SIZES = [
-  [1280, 800],
-  [1024, 768],
-  [1024, 600],
   [640, 800],
+  [1024, 600],
+  [1024, 768],
+  [1280, 800],
 ] as const;
 
-test('unfinished sales and warnings at three sizes, light and dark: nothing is hidden, and axe finds nothing', async ({
+test('S22: a sale is cancelled in the list after a restart; at each step nothing is hidden, and axe finds nothing', async ({
   cluster,
 }, info) => {
-  // It takes over fifty screenshots.
-  test.slow();
-  const { clerk, others } = await sellIntoTheDark(cluster);
-  await cluster.close(clerk);
-  const { app, page } = await cluster.open(clerk);
+  await sellDuringStall(cluster, 'follower');
+  const { app, page } = await cluster.restart(1);
   await expect(strip(page)).toBeVisible();
-  const picture = async (name: string, check: (height: number) => Promise<void> = async () => {}) => {
+  const checkLayout = async (name: string, check?: (height: number) => Promise<void>) => {
     for (const [width, height] of SIZES) {
       await resize(app, page, width, height);
-      for (const theme of ['light', 'dark'] as const) {
-        await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
-        await page.screenshot({ path: info.outputPath(`${name}-${width}x${height}-${theme}.png`) });
-        if (width !== SIZES[0][0]) continue;
-        const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
-        expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
-      }
-      await check(height);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth)).toBe(true);
-      // All at once: the window has about fifty buttons, and each call takes time on a busy machine.
-      const low = await page
-        .locator('button:visible')
-        .evaluateAll((all) => all.filter((one) => Math.round(one.getBoundingClientRect().height) < 56).map((one) => one.textContent));
-      expect(low).toEqual([]);
+      await tidy(page, `${name}, ${width}x${height}`);
+      await check?.(height);
+    }
+    // The theme follows the system here.
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await page.screenshot({ path: info.outputPath(`${name}-${colorScheme}.png`) });
+      await expectAccessible(page, `${name}, ${colorScheme}`);
     }
   };
-  await picture('cut-off');
-  const dialog = await look(page);
-  await picture('checking');
+  await checkLayout('cut-off');
+  const dialog = await openMessages(page);
+  await checkLayout('checking');
   await dialog.getByRole('button', { name: 'Cancel sale' }).click();
   await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'cancelling');
-  await picture('giving-up');
-  for (const id of others) cluster.signal(id, 'SIGCONT');
-  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused', { timeout: 30_000 });
+  await expect(button(dialog, 'Cancel sale')).toBeHidden();
+  await checkLayout('cancelling');
+  resume(cluster);
+  await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused');
   await page.keyboard.press('Escape');
-  await cluster.selling(clerk);
+  await expect(strip(page)).toContainText('1 delayed action has finished');
+  await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
+  await cluster.selling(1);
   await sellAndDismiss(page, 2);
-  await look(page);
-  await picture('not-sold');
+  await openMessages(page);
+  await checkLayout('not-sold');
   await page.keyboard.press('Escape');
-  await picture('sell', async (height) => {
+  await checkLayout('sell', async (height) => {
     const box = (await page.locator('.sell-button').boundingBox())!;
     expect(box.y + box.height).toBeLessThanOrEqual(height);
   });
-  const lost = others[0]!;
-  await cluster.close(lost);
-  await cluster.loseData(lost);
-  await cluster.open(lost);
+  await cluster.end(2);
+  await cluster.loseData(2);
+  cluster.runHeadless(2);
   await go(page, 'Kiosks');
-  await expect(page.getByTestId(`kiosk-${lost}`)).toHaveAttribute('data-standing', 'lost');
-  await picture('lost');
+  await expect(page.getByTestId('kiosk-2')).toHaveAttribute('data-standing', 'lost');
+  await checkLayout('lost');
   await go(page, 'Log');
-  await picture('log');
+  await checkLayout('log');
 });

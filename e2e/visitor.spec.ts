@@ -4,10 +4,11 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
-import { expect, onlyInElectron, result, SEASON, START_MS, sell } from './harness/cluster';
+import { expect, onlyInElectron, SEASON, START_MS } from './harness/cluster';
 import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { execute } from './helpers/api';
+import { result, sell } from './helpers/clerk';
 import { cleanInThemes, tidy } from './helpers/looks';
 
 /** The real `npm start`, as somebody sees it who has only read the assignment. */

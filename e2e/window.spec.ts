@@ -1,61 +1,37 @@
 import { existsSync, rmSync } from 'node:fs';
-import { type Cluster, expect, onlyInElectron, result, sellAndDismiss, test } from './harness/cluster';
+import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { runProgram } from './harness/process';
 import { call } from './helpers/api';
-import { type } from './helpers/boxOffice';
-import { go, openAlone } from './helpers/clerk';
+import { BY_HAND, eventTile, go, openAlone, print, result, runInConsole, sellAndDismiss } from './helpers/clerk';
 
-const ONE_EVENT = ['--event', 'match=100:1200'];
-test.use({ site: ONE_EVENT });
+test.use({ site: ['--event', 'match=100:1200'] });
 
-test('the log shows the state first, then every committed entry, and prints a past sale', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
-  for (const n of [1, 2]) await sellAndDismiss(page, n);
-  await go(page, 'Log');
-  await expect(page.locator('.log-state')).toContainText('match 97 of 100 left');
-  const rows = page.locator('.log-row');
-  await expect(rows.first()).toContainText('Buy 2 × match, Adult → sale');
-  await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
-  await rows
-    .first()
-    .getByRole('button', { name: /Print sale/ })
-    .click();
-  const dialog = page.getByRole('dialog', { name: 'Print tickets' });
-  await expect(dialog.getByRole('img')).toHaveCount(2);
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-});
-
-test('scanning a ticket or another barcode on the Sell screen sells nothing', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
+test('the keyboard is enough to sell and print, but a scanner sells nothing; the console answers like the client', async ({ one }) => {
+  const { page } = await openAlone(one);
   for (const code of ['QK21A4', '0012345678905', '4A5']) {
     await page.keyboard.type(code);
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
     await expect(result(page)).toHaveAttribute('data-state', 'idle');
   }
-});
-
-test('the keyboard is enough to sell and print; the console answers like the client', async ({ cluster }) => {
-  const { page } = await cluster.openSite(1);
-  await page.keyboard.press('1');
-  await page.keyboard.press('2');
+  // Keys that follow a scan this closely would count as part of it.
+  await page.reload();
+  await one.selling(1);
+  await page.keyboard.type('12', BY_HAND);
   await expect(page.getByTestId('quantity')).toHaveText('12');
   await page.keyboard.press('Enter');
   await expect(result(page)).toContainText('Tickets 1-12');
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Print' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('print-job')).toContainText('Saved as');
-  await page.keyboard.press('Enter');
+  await print(page);
+  // The code of a screen is loaded when it is opened. The page's head lists the modules.
+  const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
+  await expect(script('index')).toBeAttached();
+  await expect(script('commandLine')).not.toBeAttached();
   await go(page, 'Console');
-  const output = page.getByRole('log');
-  await type(page, 'buy 2');
-  await expect(output).toContainText('sold tickets 13-14 match/adult -> sale');
-  await type(page, 'buy two');
-  await expect(output).toContainText('the number of tickets is a whole number from 1 to 100, not "two"');
-  await type(page, 'status');
-  await expect(output).toContainText(/kiosk 1 is (leader|follower)/);
+  await expect(script('commandLine')).toBeAttached();
+  expect(await runInConsole(page, 'buy 2')).toContain('sold tickets 13-14 match/adult -> sale');
+  expect(await runInConsole(page, 'buy two')).toContain('the number of tickets is a whole number from 1 to 100, not "two"');
+  expect(await runInConsole(page, 'status')).toContain('kiosk 1 is leader');
   // The same text as from `npm run client`. A request with an id gets the same answer twice.
   for (const line of [
     'help',
@@ -69,8 +45,8 @@ test('the keyboard is enough to sell and print; the console answers like the cli
     'show',
     'nonsense',
   ]) {
-    const said = await type(page, line);
-    expect(said.trimEnd(), line).toBe(await clientSays(cluster, 1, line));
+    const shown = await runInConsole(page, line);
+    expect(shown.trimEnd(), line).toBe((await one.client(1, line.split(' '), { json: false })).stdout.trimEnd());
   }
   // Up brings back earlier lines without losing the current one. Tab completes a word.
   const field = page.getByRole('textbox', { name: 'Command' });
@@ -93,34 +69,15 @@ test('the keyboard is enough to sell and print; the console answers like the cli
   await expect(page.locator('.console-entry').last()).toBeInViewport();
 });
 
-test('the page loads the code of another screen when it is opened', async ({ cluster }) => {
-  await cluster.open(1);
-  const page = cluster.page(1);
-  // The page's head lists modules that it loads later.
-  const named = (script: string) => page.locator(`head [src*="/${script}-"], head [href*="/${script}-"]`).first();
-  await expect(page.locator('.frame')).toBeVisible();
-  await expect(named('index')).toBeAttached();
-  await expect(named('commandLine')).not.toBeAttached();
-  await go(page, 'Console');
-  await expect(named('commandLine')).toBeAttached();
-});
-
-/** The output of the command-line client for a line. */
-async function clientSays(cluster: Cluster, kiosk: number, line: string): Promise<string> {
-  const { stdout } = await cluster.client(kiosk, line.split(' '), { json: false });
-  return stdout.trimEnd();
-}
-
 const SLEPT = 'a leader that slept checks whether it still leads; a data folder has one window; an uncaught error ends the process';
 test(SLEPT, onlyInElectron('it is about the main process and its window'), async ({ cluster }) => {
-  await cluster.openSite(1, 2, 3);
-  const leader = await cluster.leader(1);
-  const { app, page } = cluster.kiosk(leader);
+  const { app, page } = await cluster.openSite(1);
+  await cluster.makeLeader(1);
   const ballot = async () => (await call(page, 'view')).ballot;
   const before = await ballot();
   await app.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
   await expect.poll(ballot).not.toBe(before);
-  await cluster.selling(1, 2, 3);
+  await cluster.selling(1);
 
   // Starting the kiosk again shows the existing window.
   const shown = app.evaluate(
@@ -130,7 +87,7 @@ test(SLEPT, onlyInElectron('it is about the main process and its window'), async
         window.focus = () => resolve();
       }),
   );
-  const second = await cluster.startAgain(leader);
+  const second = await cluster.startAgain(1);
   expect(second).toEqual({ status: 1, stderr: expect.stringContaining('is already open with the data folder') });
   await shown;
   await sellAndDismiss(page, 1);
@@ -160,11 +117,11 @@ test(THREADS, onlyInElectron('it is about the threads of the main process'), asy
   expect(await ended).toBe(70);
 });
 
-test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ cluster }) => {
-  const { app, page } = await cluster.openSite(1);
+test('exit in the console kills the process; a reloaded page connects to its kiosk again', async ({ one }) => {
+  const { app, page } = await openAlone(one);
   await sellAndDismiss(page, 1);
   await page.reload();
-  await expect(page.locator('.event', { hasText: 'match' })).toContainText('99 of 100 left');
+  await expect(eventTile(page, 'match')).toContainText('99 of 100 left');
   const child = app.process();
   const ended = new Promise<string | null>((resolve) => child.once('exit', (_code, signal) => resolve(signal)));
   await go(page, 'Console');

@@ -9,7 +9,8 @@ import { startDisplay, windowEnvironment } from './start/display.mjs';
 /** `npm run pictures`: updates docs/pictures with screenshots from end-to-end tests. */
 const PICTURES = {
   'axe finds nothing on any screen': ['sell', 'sales', 'reports', 'events', 'kiosks', 'log'],
-  'an evening with': ['print', 'holds', 'refunds', 'gate', 'shift'],
+  'an evening with': ['print', 'refunds', 'gate', 'shift'],
+  'held tickets are sold': ['holds'],
   'a visitor buys': ['start'],
   'a finger is enough': ['keyboard'],
 };

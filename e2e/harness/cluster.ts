@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
+import { missingTools, PrivateCups } from '../../main/printing/testing/cups';
 import { killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { hasSandbox } from '../../scripts/start/sandbox.mjs';
 import { seasonFile } from '../../scripts/start/season.mjs';
@@ -121,6 +122,12 @@ export class Cluster extends Site {
     return wasKilled(status, signal) ? 'SIGKILL' : signal;
   }
 
+  /** Kills a kiosk by closing its window, and opens it again. */
+  async restart(id: number): Promise<KioskWindow> {
+    await this.close(id);
+    return this.open(id);
+  }
+
   /** Deletes the data of a closed kiosk. Its Chromium may still be writing, so this waits. */
   async loseData(id: number): Promise<void> {
     await removeFolder(this.data(id));
@@ -162,6 +169,15 @@ export class Cluster extends Site {
     return Number(/kiosk (\d+) leads/.exec((await bar.textContent()) ?? '')![1]);
   }
 
+  /** Hands the leadership to a kiosk, and waits until the window of kiosk 1 shows that. */
+  async makeLeader(id: number): Promise<void> {
+    await expect(async () => {
+      if ((await this.leader(1)) !== id) await this.ask(1, { op: 'change', change: 'leader', kiosk: id });
+      expect(await this.leader(1)).toBe(id);
+    }).toPass();
+    await this.selling(1);
+  }
+
   /** Waits until the windows of these kiosks say that they can sell. */
   async selling(...ids: number[]): Promise<void> {
     for (const id of ids) await expect(this.page(id).getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
@@ -184,26 +200,7 @@ export async function killApp(child: ChildProcess): Promise<void> {
 /** A whole season, for pictures and for screens that scroll. */
 export const SEASON = ['--from', seasonFile()];
 
-/** Sells by touch. The print dialog stays open. */
-export async function sell(page: Page, n: number, event?: string): Promise<void> {
-  if (event !== undefined) await page.locator('.event', { hasText: event }).click();
-  await page.getByRole('button', { name: String(n), exact: true }).click();
-  await page.getByRole('button', { name: 'Sell', exact: true }).last().click();
-}
-
-export function result(page: Page) {
-  return page.getByTestId('result');
-}
-
-/** Sells and closes the print dialog. Returns the ticket numbers on the screen. */
-export async function sellAndDismiss(page: Page, n: number): Promise<string> {
-  await sell(page, n);
-  await page.getByRole('button', { name: 'Later' }).click();
-  await expect(result(page)).toHaveAttribute('data-state', 'sold');
-  return (await page.locator('.result-tickets').textContent()) ?? '';
-}
-
-export const test = base.extend<{ cluster: Cluster; one: Cluster; site: readonly string[] }>({
+export const test = base.extend<{ cluster: Cluster; one: Cluster; cups: PrivateCups; site: readonly string[] }>({
   /** Options of `site create`. */
   site: [['--event', 'match=100:1200', '--event', 'final=10:0'], { option: true }],
   cluster: async ({ site }, use, info) => {
@@ -223,7 +220,28 @@ export const test = base.extend<{ cluster: Cluster; one: Cluster; site: readonly
     await use(cluster);
     await cluster.remove();
   },
+  /** A printing system with the printer `front`, for the windows that the test opens. */
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern.
+  cups: async ({}, use) => {
+    base.skip(missingTools() !== null, `needs a printer: ${missingTools()}`);
+    const cups = await PrivateCups.start(['front']);
+    process.env.CUPS_SERVER = cups.socket;
+    await use(cups);
+    delete process.env.CUPS_SERVER;
+    await cups.stop();
+  },
 });
+
+/** Runs a script in the visible page, which Playwright no longer controls after a crash. Returns null if the page does not respond. */
+export function runInPage(app: ElectronApplication, script: string): Promise<unknown> {
+  return app
+    .evaluate(({ BrowserWindow }, code) => {
+      const window = BrowserWindow.getAllWindows().find((one) => one.isVisible());
+      const silence = new Promise((resolve) => setTimeout(resolve, 200, null));
+      return Promise.race([window?.webContents.mainFrame.executeJavaScript(code), silence]);
+    }, script)
+    .catch(() => null);
+}
 
 /** For tests that need Electron's own window or process. They can't run in another Chromium. */
 export function onlyInElectron(reason: string) {

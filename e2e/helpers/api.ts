@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Arguments, Result, RouteName } from '../../renderer/api/call';
 import { isChanging, type Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
@@ -20,6 +20,11 @@ export async function execute(page: Page, request: Request): Promise<Response> {
   const response = await call(page, 'execute', { ...request, id });
   await call(page, 'acknowledge', id);
   return response;
+}
+
+/** Like `execute`, and checks that the request succeeds. */
+export async function executeOk(page: Page, request: Request): Promise<void> {
+  expect(await execute(page, request)).toMatchObject({ ok: true });
 }
 
 /** The page uses these settings after its next reload. */

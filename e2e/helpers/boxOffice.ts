@@ -1,12 +1,10 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { likelyCash } from '../../renderer/sell/tender';
-import { BY_HAND, go } from './clerk';
+import { countAndClose, go, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
 
-/** A clerk's actions at a window, and what the window shows. Each action waits until the screen shows its result. */
+/** Whole orders and shifts at a window, for tests that keep their own books. Each action waits until the screen shows its result. */
 
-/** Three windows and a renderer for tickets may share two busy cores. */
-export const SLOW_MS = 60_000;
 const NOTES_SHOWN = 3;
 
 export interface Clerk {
@@ -58,34 +56,12 @@ function parseCents(text: string): number {
   return Math.round(Number(text.replace(/[^\d.]/g, '')) * 100);
 }
 
-/** Adds a clerk with the default permissions: sell, print again, let in. */
-export async function createClerk(page: Page, { name, pin, id }: Clerk): Promise<void> {
-  await go(page, 'Clerks');
-  await page.getByRole('button', { name: 'New clerk' }).click();
-  const dialog = page.getByRole('dialog', { name: 'New clerk' });
-  await dialog.getByLabel('Name').fill(name);
-  await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
-  await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId(`clerk-${id}`)).toContainText('Sell', { timeout: SLOW_MS });
-}
-
-/** By touch, without a keyboard. */
-export async function signIn(page: Page, { name, pin }: Clerk): Promise<void> {
+/** Signs in with the keypad on the screen. */
+export async function signInByTouch(page: Page, { name, pin }: Clerk): Promise<void> {
   await page.getByRole('button', { name, exact: true }).click();
   for (const digit of pin) await page.locator('.sign-in-pin').getByRole('button', { name: digit, exact: true }).click();
   await page.getByRole('button', { name: 'Sign in' }).click();
-  await expect(page.locator('.clerk-chip')).toContainText(name, { timeout: SLOW_MS });
-}
-
-/** Opens a shift from the Sell button. Resolves with its number. */
-export async function openShift(page: Page, float: number): Promise<number> {
-  await go(page, 'Shift');
-  await page.getByRole('button', { name: 'Open a shift' }).click();
-  await typeCents(page, float);
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-  const chip = page.locator('.clerk-chip');
-  await expect(chip).toContainText(/Shift \d+ open/, { timeout: SLOW_MS });
-  return Number(/Shift (\d+) open/.exec((await chip.textContent()) ?? '')![1]);
+  await expect(page.locator('.clerk-chip')).toContainText(name);
 }
 
 /** An X or Z report on the screen. */
@@ -100,11 +76,9 @@ export interface ShiftPaper {
 export async function closeShift(page: Page, counted: number): Promise<ShiftPaper> {
   await go(page, 'Shift');
   await page.getByRole('button', { name: 'Count and close' }).click();
-  await page.getByRole('spinbutton', { name: 'Other amount' }).focus();
-  await page.keyboard.type(String(counted), BY_HAND);
-  await page.getByRole('dialog').getByRole('button', { name: 'Close the shift' }).click();
+  await countAndClose(page, counted);
   const report = page.getByTestId('shift-report');
-  await expect(report).toContainText(/Z report \d+/, { timeout: SLOW_MS });
+  await expect(report).toContainText(/Z report \d+/);
   return report.evaluate((element) => {
     const texts = (within: Element, where: string) => [...within.querySelectorAll(where)].map(({ textContent }) => textContent ?? '');
     const rows = [...element.querySelectorAll('tbody tr')].map((row) => [texts(row, 'th')[0]!, texts(row, 'td')] as const);
@@ -130,24 +104,13 @@ export async function printTo(page: Page, printer: string): Promise<void> {
   await expect(choice.getByRole('button', { name: 'Selected' })).toBeVisible();
 }
 
-/** Types an amount into the dialog, as on a till. */
-async function typeCents(page: Page, cents: number): Promise<void> {
-  await expect(page.getByRole('spinbutton')).toBeFocused();
-  await page.keyboard.type(String(cents), BY_HAND);
-  await expect(page.getByRole('spinbutton')).toHaveAttribute('aria-valuenow', String(cents));
-}
-
 /** Fills the cart by touch and selects the payment. */
 export async function fillCart(page: Page, order: Order): Promise<void> {
   for (const { event, category, n } of order.lines) {
     await page.locator('.event', { hasText: event.name }).click();
     await page.locator('.categories .choice', { hasText: category }).click();
     const quick = QUICK_QUANTITIES.some((one) => one === n);
-    if (quick)
-      await page
-        .locator('.quantity')
-        .getByRole('button', { name: String(n), exact: true })
-        .click();
+    if (quick) await press(page.locator('.quantity'), String(n));
     else await page.keyboard.type(String(n));
     await expect(page.getByTestId('quantity')).toHaveText(String(n));
   }
@@ -161,23 +124,19 @@ async function putDown(page: Page, given: number, total: number): Promise<void> 
     await page.getByRole('button', { name: `${dollars(given)} received` }).click();
   } else {
     await page.getByRole('button', { name: 'Other amount' }).click();
-    await typeCents(page, given);
+    await typeAmount(page, 'Cash received', given);
     await page.getByRole('button', { name: 'Apply' }).click();
   }
   await expect(page.locator('.till-change')).toHaveText(`Change ${dollars(given - total)}`);
-}
-
-export function printDialog(page: Page) {
-  return page.getByRole('dialog', { name: 'Print tickets' });
 }
 
 /** Sells the cart. The print dialog stays open. */
 export async function touchSell(page: Page): Promise<ShownSale> {
   await page.locator('.sell-button').click();
   const approved = page.getByRole('button', { name: 'Approved: sell' });
-  await expect(printDialog(page).or(approved)).toBeVisible({ timeout: SLOW_MS });
+  await expect(printDialog(page).or(approved)).toBeVisible();
   if (await approved.isVisible()) await approved.click();
-  await expect(printDialog(page)).toBeVisible({ timeout: SLOW_MS });
+  await expect(printDialog(page)).toBeVisible();
   return readSold(page);
 }
 
@@ -209,17 +168,6 @@ export function numbersIn(text: string): number[] {
   );
 }
 
-/** Prints with Enter, waits until everything is printed, and closes the dialog with Enter. */
-export async function print(page: Page): Promise<void> {
-  const dialog = printDialog(page);
-  await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor({ timeout: SLOW_MS });
-  await page.keyboard.press('Enter');
-  await dialog.locator('[data-testid=print-job][data-stage=printed]').waitFor({ timeout: SLOW_MS });
-  await dialog.locator('button:focus', { hasText: 'Done' }).waitFor();
-  await page.keyboard.press('Enter');
-  await expect(dialog).toBeHidden();
-}
-
 /** Sells and prints an order. */
 export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale> {
   await fillCart(page, order);
@@ -228,21 +176,10 @@ export async function sellAndPrint(page: Page, order: Order): Promise<ShownSale>
   return shown;
 }
 
-/** Runs a line in the console. Resolves with its answer. */
-export async function type(page: Page, line: string): Promise<string> {
-  const entries = page.locator('.console-entry');
-  const before = await entries.count();
-  await page.getByRole('textbox', { name: 'Command' }).fill(line);
-  await page.keyboard.press('Enter');
-  await expect(entries).toHaveCount(before + 1);
-  await expect(entries.last().locator('pre')).not.toHaveText('…', { timeout: SLOW_MS });
-  return (await entries.last().locator('pre').textContent()) ?? '';
-}
-
 /** Sells with a console command. */
 export async function typeSale(page: Page, { lines, pay, given }: Order): Promise<ShownSale> {
   const items = lines.map(({ event, category, n }) => `${n} ${event.id}/${category.toLowerCase()}`).join(' + ');
-  const answer = await type(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
+  const answer = await runInConsole(page, `buy ${items} --pay ${pay}${given === undefined ? '' : ` --given ${(given / 100).toFixed(2)}`}`);
   const [, tickets = '', sale = '', total = ''] = /sold (.*?) -> sale ([\d.]+), total ([\d.]+)/.exec(answer) ?? [];
   expect(sale, answer).not.toBe('');
   const change = /given, ([\d.]+) back/.exec(answer)?.[1] ?? '0';
@@ -254,41 +191,18 @@ export async function typeSale(page: Page, { lines, pay, given }: Order): Promis
   };
 }
 
-/** Opens the list of unfinished sales. */
-export async function look(page: Page) {
-  // It may open by itself at any moment, and would then cover the button.
-  await page.locator('.notices-open').dispatchEvent('click');
-  return page.getByRole('dialog', { name: 'Messages' });
-}
-
-/** Prints a sale from the list of unfinished sales. If it was answered while its kiosk was away, it also has to be dismissed. */
-export async function printOpen(page: Page, open: Locator, sale: string): Promise<void> {
-  const row = open.locator('.open-row', { hasText: `Sale ${sale} ·` });
-  const answered = (await row.getAttribute('data-testid', { timeout: SLOW_MS })) === 'delayed-action';
-  await row.getByRole('button', { name: /^Print/ }).click();
-  await print(page);
-  if (answered) await row.getByRole('button', { name: 'OK' }).click();
-  await expect(row).toHaveCount(0, { timeout: SLOW_MS });
-}
-
-/** Closes the list, which must be empty. */
-export async function closeFinished(open: Locator): Promise<void> {
-  await expect(open).toContainText('All done', { timeout: SLOW_MS });
-  await open.getByRole('button', { name: 'Close' }).click();
-}
-
 /** Dismisses all sales that were answered while the kiosk was away. Nothing else may be unfinished. */
 export async function readAnswers(page: Page): Promise<void> {
   const strip = page.getByTestId('open-sales');
   await expect(async () => {
     if (await strip.isVisible()) {
-      const open = await look(page);
+      const open = await openMessages(page);
       for (const row of await open.getByTestId('delayed-action').all())
         await row.getByRole('button', { name: 'OK' }).click({ timeout: 1_000 });
       await open.getByRole('button', { name: 'Close' }).click();
     }
     await expect(strip).toBeHidden({ timeout: 1_000 });
-  }).toPass({ timeout: SLOW_MS });
+  }).toPass();
 }
 
 /** Finds a sale on the Sales screen. */

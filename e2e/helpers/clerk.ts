@@ -1,4 +1,4 @@
-import type { ElectronApplication, Page } from '@playwright/test';
+import type { ElectronApplication, Locator, Page } from '@playwright/test';
 import { type Cluster, expect } from '../harness/cluster';
 
 /** A clerk's actions that several tests use. */
@@ -8,6 +8,103 @@ export type ScreenName =
 
 export async function go(page: Page, screen: ScreenName): Promise<void> {
   await page.getByRole('navigation').getByRole('button', { name: screen, exact: true }).click();
+}
+
+/** The button with exactly this name. If several have it, this is the last one, which is in the topmost dialog. */
+export function button(within: Page | Locator, name: string | RegExp): Locator {
+  return within.getByRole('button', { name, exact: true }).last();
+}
+
+/** Clicks these buttons, one after another. */
+export async function press(within: Page | Locator, ...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) await button(within, name).click();
+}
+
+/** An event's tile on the Sell screen. */
+export function eventTile(page: Page, name: string): Locator {
+  return page.locator('.event', { hasText: name });
+}
+
+/** The panel with the outcome of the last sale. */
+export function result(page: Page): Locator {
+  return page.getByTestId('result');
+}
+
+/** Sells by touch. The print dialog stays open. */
+export async function sell(page: Page, n: number, event?: string): Promise<void> {
+  if (event !== undefined) await eventTile(page, event).click();
+  await press(page, String(n));
+  await page.locator('.sell-button').click();
+}
+
+/** Sells and closes the print dialog. Returns the ticket numbers on the screen. */
+export async function sellAndDismiss(page: Page, n: number, event?: string): Promise<string> {
+  await sell(page, n, event);
+  await press(page, 'Later');
+  await expect(result(page)).toHaveAttribute('data-state', 'sold');
+  return (await page.locator('.result-tickets').textContent()) ?? '';
+}
+
+export function printDialog(page: Page) {
+  return page.getByRole('dialog', { name: 'Print tickets' });
+}
+
+/** Prints with Enter, waits until everything is printed, and closes the dialog with Enter. */
+export async function print(page: Page): Promise<void> {
+  const dialog = printDialog(page);
+  await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor();
+  await page.keyboard.press('Enter');
+  await dialog.locator('[data-testid=print-job][data-stage=printed]').waitFor();
+  await dialog.locator('button:focus', { hasText: 'Done' }).waitFor();
+  await page.keyboard.press('Enter');
+  await expect(dialog).toBeHidden();
+}
+
+/** Runs a line in the console. Resolves with its answer. */
+export async function runInConsole(page: Page, line: string): Promise<string> {
+  const entries = page.locator('.console-entry');
+  const before = await entries.count();
+  await page.getByRole('textbox', { name: 'Command' }).fill(line);
+  await page.keyboard.press('Enter');
+  await expect(entries).toHaveCount(before + 1);
+  await expect(entries.last().locator('pre')).not.toHaveText('…');
+  return (await entries.last().locator('pre').textContent()) ?? '';
+}
+
+/** Opens the list of messages, which has the unfinished sales. */
+export async function openMessages(page: Page) {
+  // It may open by itself at any moment, and would then cover the button.
+  await page.locator('.notices-open').dispatchEvent('click');
+  return page.getByRole('dialog', { name: 'Messages' });
+}
+
+/** Prints a sale from the list of unfinished sales. If it was answered while its kiosk was away, it also has to be dismissed. */
+export async function printOpen(page: Page, open: Locator, sale: string): Promise<void> {
+  const row = open.locator('.open-row', { hasText: `Sale ${sale} ·` });
+  const answered = (await row.getAttribute('data-testid')) === 'delayed-action';
+  await row.getByRole('button', { name: /^Print/ }).click();
+  await print(page);
+  if (answered) await row.getByRole('button', { name: 'OK' }).click();
+  await expect(row).toHaveCount(0);
+}
+
+/** Closes the list, which must be empty. */
+export async function closeFinished(open: Locator): Promise<void> {
+  await expect(open).toContainText('All done');
+  await open.getByRole('button', { name: 'Close' }).click();
+}
+
+/** Selects a sale on the Sales screen, by default the newest. Returns its details. */
+export async function selectSale(page: Page, index = 0): Promise<Locator> {
+  await go(page, 'Sales');
+  await page.getByTestId('sales').getByRole('button').nth(index).click();
+  return page.getByTestId('sale-details');
+}
+
+/** Asks to refund all tickets of the selected sale. */
+export async function refund(page: Page, reason = 'Wrong tickets'): Promise<void> {
+  await press(page.getByTestId('sale-details'), 'Refund');
+  await press(page, reason, 'Refund the sale');
 }
 
 /** Creates the first manager of a site, who is then signed in. */
@@ -26,13 +123,15 @@ export function chip(page: Page, name: string) {
   return page.getByRole('button', { name: `${name}: shift, lock and sign out` });
 }
 
-/** Opens a shift with a float, in cents. */
-export async function openShift(page: Page, cents: number): Promise<void> {
+/** Opens a shift with a float, in cents. Returns its number. */
+export async function openShift(page: Page, cents: number): Promise<number> {
   await go(page, 'Shift');
-  await page.getByRole('button', { name: 'Open a shift' }).click();
+  await press(page, 'Open a shift');
   await typeAmount(page, 'Float', cents);
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await press(page.getByRole('dialog'), 'Open');
   await expect(page.getByTestId('shift-report')).toContainText('X report');
+  const status = page.locator('.clerk-chip', { hasText: /Shift \d+ open/ });
+  return Number(/Shift (\d+) open/.exec((await status.textContent()) ?? '')![1]);
 }
 
 /** The pace of a person. Faster typing is a scanner's. */
@@ -56,50 +155,62 @@ export async function countAndClose(page: Page, cents: number): Promise<void> {
 
 export async function signOut(page: Page, name: string): Promise<void> {
   await chip(page, name).click();
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /^Sign out/ })
-    .click();
+  await press(page.getByRole('dialog'), /^Sign out/);
   await expect(page.getByRole('heading', { name: 'Who is selling?' })).toBeVisible();
 }
 
 /** Signs in or unlocks the screen, by keyboard. */
 export async function signIn(page: Page, name: string, pin: string): Promise<void> {
-  await page.getByRole('button', { name, exact: true }).click();
+  await press(page, name);
+  await enterPin(page, name, pin);
+}
+
+export async function lockScreen(page: Page, name: string): Promise<void> {
+  await chip(page, name).click();
+  await press(page, /^Lock the screen/);
+}
+
+/** Types the PIN of the clerk who is selected, or whose screen is locked. */
+export async function enterPin(page: Page, name: string, pin: string): Promise<void> {
   await page.getByLabel(`PIN for ${name}`).fill(pin);
   await page.keyboard.press('Enter');
 }
 
-export async function addClerk(page: Page, name: string, pin: string, may: readonly string[]): Promise<void> {
+/** Adds a clerk with the permissions that have these labels, or else with the default ones. */
+export async function addClerk(page: Page, name: string, pin: string, may?: readonly string[]): Promise<void> {
   await go(page, 'Clerks');
   await page.getByRole('button', { name: 'New clerk' }).click();
   const dialog = page.getByRole('dialog', { name: 'New clerk' });
   await dialog.getByLabel('Name').fill(name);
-  for (const box of await dialog.getByRole('checkbox').all()) await box.setChecked(false);
-  for (const permission of may) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
+  if (may !== undefined) for (const box of await dialog.getByRole('checkbox').all()) await box.setChecked(false);
+  for (const permission of may ?? []) await dialog.getByRole('checkbox', { name: permission, exact: true }).check();
   await dialog.getByLabel('PIN, 4 to 12 digits').fill(pin);
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('toast')).toContainText(`${name} was saved`);
 }
 
-/** Resizes the window and waits until the page has noticed. */
+/** Resizes the window, and waits until the page is drawn at that size. */
 export async function resize(app: ElectronApplication, page: Page, width: number, height: number): Promise<void> {
-  // Null in Electron, where the window has the size.
-  if (page.viewportSize() !== null) return page.setViewportSize({ width, height });
-  await app.evaluate(
-    ({ BrowserWindow }, size) =>
-      BrowserWindow.getAllWindows()
-        .find((window) => window.isVisible())
-        ?.setContentSize(size.width, size.height),
-    { width, height },
-  );
-  await expect.poll(() => page.evaluate(() => [window.innerWidth, window.innerHeight])).toEqual([width, height]);
+  // The viewport is null in Electron, where the window has the size.
+  if (page.viewportSize() !== null) await page.setViewportSize({ width, height });
+  else await (await app.browserWindow(page)).evaluate((window, size) => window.setContentSize(size.width, size.height), { width, height });
+  await page.waitForFunction((size) => innerWidth === size.width && innerHeight === size.height, { width, height });
+  // The chart follows a new size one frame later.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
 }
 
-/** A site with a single kiosk, for tests of screens. */
+/** Opens the window of kiosk 1, the only member of its site, and waits until it sells. */
 export async function openAlone(cluster: Cluster) {
   const kiosk = await cluster.open(1);
   await cluster.selling(1);
+  return kiosk;
+}
+
+/** Like `openAlone`. The manager Maria, whose PIN is 4711, then opens a shift with a float of 100.00, and stays on the Shift screen. */
+export async function openOffice(cluster: Cluster) {
+  const kiosk = await openAlone(cluster);
+  await createManager(kiosk.page, 'Maria', '4711');
+  await openShift(kiosk.page, 10_000);
   return kiosk;
 }
 

@@ -35,9 +35,10 @@ export class Keys {
       // At the end of the page, Tab starts again.
       if (here === null) continue;
       // The page may still be scrolling.
-      await expect
-        .poll(() => this.page.evaluate(stopOf), `the focus is on "${here.name}", and it can be seen there`)
-        .toMatchObject({ seen: true, under: false });
+      if (!here.seen || here.under)
+        await expect
+          .poll(() => this.page.evaluate(stopOf), `the focus is on "${here.name}", and it can be seen there`)
+          .toMatchObject({ seen: true, under: false });
       if (typeof name === 'string' ? here.name === name : name.test(here.name)) return;
       passed.push(here.name);
     }
@@ -68,8 +69,9 @@ export class Keys {
     const inside = this.page.getByRole('dialog', { name: dialog });
     await expect(inside).toBeVisible();
     const names = new Set<string>();
+    const stops = await inside.locator('button, input, select, [tabindex="0"]').count();
     for (const key of ['Tab', 'Shift+Tab'])
-      for (let stop = 0; stop < 2 * (await inside.locator('button, input, select, [tabindex="0"]').count()); stop += 1) {
+      for (let stop = 0; stop < 2 * stops; stop += 1) {
         await this.page.keyboard.press(key);
         const here = await this.page.evaluate(stopOf);
         if (here === null) continue;

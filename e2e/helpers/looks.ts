@@ -1,6 +1,5 @@
 import AxeBuilder from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
-import { expect } from '../harness/cluster';
+import { expect, type Page, test } from '@playwright/test';
 
 /** Checks for every screen and dialog: axe's rules, contrast in each theme, and size and distance of touch targets. */
 
@@ -22,9 +21,11 @@ export const APART = 8;
 const AMOUNTS =
   '.till-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .details-amount, .row-amount';
 
-/** Checks that axe finds nothing. It continues after a fault, so that all screens are checked. */
-async function clean(page: Page, name: string): Promise<void> {
-  await expectNone(page, name, (axe) => axe);
+/** Saves a picture of the page as `name`.png among the test's results, and applies `tidy` and `cleanInThemes`. */
+export async function inspect(page: Page, name: string): Promise<void> {
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  await tidy(page, name);
+  await cleanInThemes(page, name);
 }
 
 /** Checks the current page in all three themes: axe's rules, and contrast wherever colours differ. */
@@ -32,11 +33,10 @@ export async function cleanInThemes(page: Page, name: string): Promise<void> {
   const before = await page.evaluate(() => document.documentElement.dataset.theme ?? 'system');
   for (const theme of THEMES) {
     await wear(page, theme);
-    if (theme === 'light') await clean(page, name);
-    else await expectNone(page, `${name}, ${theme}`, (axe) => axe.withRules(['color-contrast']));
+    if (theme === 'light') await expectAccessible(page, name);
+    else await expectAccessible(page, `${name}, ${theme}`, 'color-contrast');
     if (theme === 'contrast') expect.soft(await page.evaluate(lookEnabled), `disabled buttons of ${name}`).toEqual([]);
-    if ((await page.locator(AMOUNTS).count()) > 0)
-      await expectNone(page, `amounts of ${name}, ${theme}`, (axe) => axe.include(AMOUNTS).withRules(['color-contrast-enhanced']));
+    await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNTS);
   }
   await wear(page, before);
 }
@@ -64,18 +64,25 @@ export async function tidy(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(touchingTexts), name).toEqual([]);
 }
 
-async function expectNone(page: Page, name: string, rules: (axe: AxeBuilder) => AxeBuilder): Promise<void> {
-  // By default the builder compiles axe's source twice for each scan, and describes every element that passes. Both are slow.
-  const isLoaded = await page.evaluate(() => 'axe' in window);
-  const axe = new AxeBuilder({ page, ...(isLoaded ? { axeSource: ';' } : {}) }).options({ resultTypes: ['violations'] });
-  // Electron has one page per window, so axe must not open another one for its report.
-  const { violations } = await rules(axe.setLegacyMode()).analyze();
-  expect
-    .soft(
-      violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`),
-      name,
-    )
-    .toEqual([]);
+/**
+ * Checks that axe finds nothing. The test continues after a finding, so that all screens are checked.
+ * @param rule the only rule to apply; by default, all of axe's standard rules
+ * @param selector the elements to check, if there are any; by default, the whole page
+ */
+export async function expectAccessible(page: Page, name: string, rule?: string, selector?: string): Promise<void> {
+  // The builder is only used to load axe, because it copies every element that passes out of the page, which is slow. In legacy mode it
+  // opens no second page, which Electron does not allow.
+  if (!(await page.evaluate(() => 'axe' in window))) await new AxeBuilder({ page }).setLegacyMode().withRules('html-has-lang').analyze();
+  const findings = await page.evaluate(
+    async ([rule, selector]) => {
+      if (selector !== undefined && document.querySelector(selector) === null) return [];
+      const { axe } = window as unknown as { axe: { run(context: unknown, options: object): ReturnType<AxeBuilder['analyze']> } };
+      const { violations } = await axe.run(selector ?? document, { resultTypes: ['violations'], runOnly: rule && [rule] });
+      return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+    },
+    [rule, selector],
+  );
+  expect.soft(findings, name).toEqual([]);
 }
 
 /** Finds touch targets that are too small or too close to each other. Ignores what is below a dialog. Runs in the page. */

@@ -3,9 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { runProgram } from '../harness/process';
+import { output, runProgram } from '../harness/process';
 
-const execute = promisify(execFile);
 const TOOLS = ['/usr/bin/pdftoppm', '/usr/bin/pdftotext', '/usr/bin/zbarimg'];
 /** The resolution of thermal printers. */
 const DPI = 203;
@@ -32,8 +31,8 @@ export async function pdfsIn(folder: string): Promise<readonly string[]> {
 export async function readPages(files: readonly string[]): Promise<readonly Page[]> {
   const pages: Page[] = [];
   for (const file of files) {
-    const { stdout } = await execute('pdftotext', ['-raw', file, '-']);
-    for (const text of stdout.split('\f').filter((page) => page.trim() !== '')) pages.push(readPage(file, text));
+    const texts = (await output('pdftotext', '-raw', file, '-')).split('\f');
+    for (const text of texts.filter((page) => page.trim() !== '')) pages.push(readPage(file, text));
   }
   return pages;
 }
@@ -58,8 +57,8 @@ function readPage(file: string, text: string): Page {
 export async function scanFirstCode(file: string, folder: string): Promise<string> {
   await mkdir(folder, { recursive: true });
   const picture = path.join(folder, 'page');
-  await execute('pdftoppm', ['-r', String(DPI), '-png', '-singlefile', file, picture]);
-  const { stdout } = await execute('zbarimg', ['--quiet', '--raw', `${picture}.png`]);
+  await output('pdftoppm', '-r', String(DPI), '-png', '-singlefile', file, picture);
+  const stdout = await output('zbarimg', '--quiet', '--raw', `${picture}.png`);
   await rm(folder, { recursive: true });
   return stdout.trim();
 }
@@ -71,14 +70,14 @@ export function whyNoPdfTools(): string | null {
 }
 
 /** The text of a PDF. */
-export async function readText(pdf: string): Promise<string> {
-  return (await execute('pdftotext', ['-layout', pdf, '-'])).stdout;
+export function readText(pdf: string): Promise<string> {
+  return output('pdftotext', '-layout', pdf, '-');
 }
 
 /** The main colours on a PDF's first page, sorted. */
 export async function readColours(pdf: string): Promise<readonly string[]> {
   const TRACE = 400;
-  const { stdout } = await execute('pdftoppm', ['-r', '50', '-aa', 'no', '-aaVector', 'no', '-f', '1', '-l', '1', pdf], {
+  const { stdout } = await promisify(execFile)('pdftoppm', ['-r', '50', '-aa', 'no', '-aaVector', 'no', '-f', '1', '-l', '1', pdf], {
     encoding: 'buffer',
     maxBuffer: 2 ** 26,
   });
@@ -95,8 +94,8 @@ export async function readColours(pdf: string): Promise<readonly string[]> {
 /** Reads the codes on a PDF's pages, from their picture like a scanner. */
 export async function scanCodes(pdf: string): Promise<readonly string[]> {
   const picture = pdf.replace(/\.pdf$/, '');
-  await execute('pdftoppm', ['-r', String(DPI), '-png', pdf, picture]);
-  const { stdout } = await execute('sh', ['-c', `zbarimg --raw -q "${picture}"-*.png 2>/dev/null`]);
+  await output('pdftoppm', '-r', String(DPI), '-png', pdf, picture);
+  const stdout = await output('sh', '-c', `zbarimg --raw -q "${picture}"-*.png 2>/dev/null`);
   return stdout.trim().split('\n');
 }
 

@@ -2,8 +2,9 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
-import { Cluster, expect, sellAndDismiss, test } from '../harness/cluster';
+import { Cluster, expect, test } from '../harness/cluster';
 import { output, TestProcess } from '../harness/process';
+import { eventTile, sellAndDismiss } from '../helpers/clerk';
 import { BUILD_MS, dist, RELEASE, released, TestedCopy, UNPACKED } from './release';
 import { TemporaryUser, whyNoUser } from './user';
 
@@ -114,7 +115,7 @@ test("three packaged kiosks of a normal user sell in Chromium's sandbox, and con
     const [other] = [1, 2, 3].filter((id) => id !== leader);
     await cluster.selling(other!);
     await sellAndDismiss(cluster.page(other!), 3);
-    await expect(cluster.page(other!).locator('.event', { hasText: 'match' })).toContainText('95 of 100 left');
+    await expect(eventTile(cluster.page(other!), 'match')).toContainText('95 of 100 left');
     const running = await user.processes();
     const ofType = (type: string) => running.filter(({ command }) => command.includes(`--type=${type}`));
     const [main] = running.filter(({ command }) => command[0] === copy.executable && !command.some((word) => word.startsWith('--type=')));

@@ -1,11 +1,8 @@
-import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import { chmod, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { promisify } from 'node:util';
-
-const execute = promisify(execFile);
+import { startDisplay } from '../../scripts/start/display.mjs';
+import { output } from '../harness/process';
 
 /** Why no user can be created here; null if one can. */
 export function whyNoUser(): string | null {
@@ -24,9 +21,8 @@ export class TemporaryUser {
   static async make(): Promise<TemporaryUser> {
     const name = `qk-${randomBytes(4).toString('hex')}`;
     const home = `/tmp/${name}`;
-    await execute('useradd', ['--create-home', '--home-dir', home, '--shell', '/bin/sh', '--user-group', name]);
-    const { stdout } = await execute('id', ['-u', name]);
-    return new TemporaryUser(name, Number(stdout), home);
+    await output('useradd', '--create-home', '--home-dir', home, '--shell', '/bin/sh', '--user-group', name);
+    return new TemporaryUser(name, Number(await output('id', '-u', name)), home);
   }
 
   /** The command that runs this one as the user, in the same process. */
@@ -58,28 +54,21 @@ export class TemporaryUser {
 
   /** A virtual display for this user, until the user is deleted. Other users' displays refuse it. */
   async startDisplay(): Promise<string> {
-    const [program = '', ...args] = this.command('Xvfb', ['-displayfd', '3', '-screen', '0', '1280x800x24', '-nolisten', 'tcp']);
-    const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
-    const failed = once(server, 'exit').then(() => {
-      throw new Error('the virtual display (Xvfb) did not start');
-    });
-    failed.catch(() => undefined);
-    const [number] = await Promise.race([once(server.stdio[3]!, 'data'), failed]);
-    return `:${String(number).trim()}`;
+    return (await startDisplay({ size: '1280x800', wrapper: this.command('env', []) })).name;
   }
 
   /** Gives a folder and everything in it to this user. */
   async owns(folder: string): Promise<void> {
-    await execute('chown', ['-R', `${this.name}:${this.name}`, folder]);
+    await output('chown', '-R', `${this.name}:${this.name}`, folder);
   }
 
   /** Ends all processes of the user, and deletes the user with all files. */
   async remove(): Promise<void> {
     await this.endAll();
-    await execute('userdel', ['--remove', this.name]).catch(async () => {
+    await output('userdel', '--remove', this.name).catch(async () => {
       // The process has just ended.
       await this.endAll();
-      await execute('userdel', ['--remove', '--force', this.name]);
+      await output('userdel', '--remove', '--force', this.name);
     });
   }
 

@@ -22,17 +22,15 @@ export function windowEnvironment(display) {
 
 /**
  * Starts a virtual X server on a free display number.
- * @param {{ endsWithLastWindow?: boolean, size?: string }} [options] endsWithLastWindow: so that it does not stay if this process is killed
+ * @param {object} [options]
+ * @param {boolean} [options.endsWithLastWindow] so that it does not stay if this process is killed
+ * @param {string} [options.size] in pixels, for example `1280x800`
+ * @param {readonly string[]} [options.wrapper] the beginning of a command that runs the server, for example as another user
  */
-export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080' } = {}) {
-  const server = spawn(
-    'Xvfb',
-    ['-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp', ...(endsWithLastWindow ? ['-terminate'] : [])],
-    {
-      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
-      detached: true,
-    },
-  );
+export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080', wrapper = [] } = {}) {
+  const [program = '', ...args] = [...wrapper, 'Xvfb', '-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp'];
+  if (endsWithLastWindow) args.push('-terminate');
+  const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
   const pipe = /** @type {import('node:net').Socket} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_MS);
   const failed = once(server, 'exit').then(() => {
