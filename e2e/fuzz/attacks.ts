@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import type { Random } from '../../main/simulator/random';
@@ -8,37 +9,28 @@ import { KioskLink, type LinkOptions } from './link';
 
 const PATIENCE_MS = 8_000;
 
-export interface Attack {
-  readonly name: string;
-  /** Number of malformed frames or messages that it sends. */
-  readonly sends: number;
-  run(random: Random, target: LinkOptions): Promise<void>;
-}
+/** Sends one malformed frame or message. */
+type Attack = (random: Random, target: LinkOptions) => Promise<void>;
 
 function noise(random: Random, length: number): Buffer {
   return Buffer.from(Array.from({ length }, () => random.int(0, 255)));
 }
 
-/** Sends the pieces until the other side closes the connection, or a timeout. */
-function pour(socket: net.Socket, pieces: readonly Buffer[], linger: number): Promise<void> {
-  return new Promise((resolve) => {
-    const end = setTimeout(() => socket.destroy(), linger);
-    socket.on('error', () => undefined);
-    socket.on('data', () => undefined);
-    socket.on('close', () => {
-      clearTimeout(end);
-      resolve();
-    });
-    for (const piece of pieces) if (socket.writable) socket.write(piece);
-  });
+/** Sends the data, and waits until the other side closes the connection, or for `lingerMs`. */
+async function send(socket: net.Socket, data: Buffer | string, lingerMs: number): Promise<void> {
+  const timer = setTimeout(() => socket.destroy(), lingerMs);
+  socket.on('error', () => undefined).resume();
+  socket.write(data);
+  await new Promise((resolve) => socket.once('close', resolve));
+  clearTimeout(timer);
 }
 
-function raw({ port }: LinkOptions, pieces: readonly Buffer[], linger = 200): Promise<void> {
-  return pour(net.connect(port, '127.0.0.1'), pieces, linger);
+function raw({ port }: LinkOptions, data: Buffer | string, lingerMs = 200): Promise<void> {
+  return send(net.connect(port, '127.0.0.1'), data, lingerMs);
 }
 
-/** Sends the pieces over TLS, with or without a kiosk's certificate. */
-async function overTls(target: LinkOptions, certified: boolean, pieces: readonly Buffer[]): Promise<void> {
+/** Sends the data over TLS, with or without a kiosk's certificate. */
+async function overTls(target: LinkOptions, certified: boolean, data: Buffer | string): Promise<void> {
   const { key, cert, ca } = target.bundle;
   const socket = tls.connect({
     host: '127.0.0.1',
@@ -46,30 +38,22 @@ async function overTls(target: LinkOptions, certified: boolean, pieces: readonly
     checkServerIdentity: () => undefined,
     ...(certified ? { key, cert, ca } : { rejectUnauthorized: false }),
   });
-  await pour(socket, pieces, PATIENCE_MS / 8);
+  await send(socket, data, PATIENCE_MS / 8);
 }
 
 /** The first record of a real handshake, to be damaged. */
 async function clientHello(): Promise<Buffer> {
-  const server = net.createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const heard = new Promise<Buffer>((resolve) => {
-    server.once('connection', (socket) => {
-      socket.on('error', () => undefined);
-      socket.once('data', (chunk: Buffer) => {
-        socket.destroy();
-        resolve(chunk);
-      });
-    });
-  });
-  const socket = tls.connect({ host: '127.0.0.1', port: (server.address() as net.AddressInfo).port });
-  socket.on('error', () => undefined);
-  const hello = await heard;
+  const server = net.createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  tls.connect({ host: '127.0.0.1', port: (server.address() as net.AddressInfo).port }).on('error', () => undefined);
+  const [socket] = await once(server, 'connection');
+  const [hello] = await once(socket, 'data');
+  socket.destroy();
   server.close();
   return hello;
 }
 
-function spoilt(random: Random, bytes: Buffer): Buffer {
+function damage(random: Random, bytes: Buffer): Buffer {
   const copy = Buffer.from(bytes);
   for (let count = random.int(1, 20); count > 0; count -= 1) copy[random.int(0, copy.length - 1)] = random.int(0, 255);
   return random.chance(0.3) ? copy.subarray(0, random.int(1, copy.length)) : copy;
@@ -108,6 +92,16 @@ const BAD_PACKETS = [
   'bAAAA',
 ];
 
+const BAD_GREETINGS = [
+  '40',
+  '40[]',
+  '40{"kiosk":1}',
+  '40{"protocol":99}',
+  `40{"site":"${'x'.repeat(10_000)}"}`,
+  '40/other,{}',
+  '42["m",{"t":"ping"}]',
+];
+
 function badFrame(random: Random): Buffer {
   const payload = noise(random, random.int(0, 300));
   return random.pick([
@@ -124,54 +118,25 @@ function badFrame(random: Random): Buffer {
   ])();
 }
 
-export const ATTACKS: readonly Attack[] = [
-  { name: 'noise instead of TLS', sends: 1, run: (random, target) => raw(target, [noise(random, random.int(1, 2_000))]) },
-  { name: 'a spoilt ClientHello', sends: 1, run: async (random, target) => raw(target, [spoilt(random, await clientHello())]) },
-  { name: 'a record that never ends', sends: 1, run: (_random, target) => raw(target, [Buffer.from([22, 3, 1, 0x40, 0, 1])], 1_000) },
-  { name: 'HTTP instead of TLS', sends: 1, run: (random, target) => raw(target, [Buffer.from(random.pick(BAD_HEADS))]) },
-  { name: 'TLS without a certificate', sends: 1, run: (random, target) => overTls(target, false, [Buffer.from(random.pick(BAD_HEADS))]) },
-  { name: 'a bad request under TLS', sends: 1, run: (random, target) => overTls(target, true, [Buffer.from(random.pick(BAD_HEADS))]) },
-  { name: 'noise under TLS', sends: 1, run: (random, target) => overTls(target, true, [noise(random, random.int(1, 9_000))]) },
-  {
-    name: 'a bad frame',
-    sends: 1,
-    run: (random, target) => onLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
-  },
-  {
-    name: 'a bad packet',
-    sends: 1,
-    run: (random, target) => onLink(target, random.chance(0.5), (link) => link.text(random.pick(BAD_PACKETS))),
-  },
-  {
-    name: 'a bad greeting',
-    sends: 1,
-    run: (random, target) =>
-      onLink(target, false, (link) =>
-        link.text(
-          random.pick([
-            '40',
-            '40[]',
-            '40{"kiosk":1}',
-            '40{"protocol":99}',
-            `40{"site":"${'x'.repeat(10_000)}"}`,
-            '40/other,{}',
-            '42["m",{"t":"ping"}]',
-          ]),
-        ),
-      ),
-  },
-  {
-    name: 'a message of more than a megabyte',
-    sends: 1,
-    run: (_random, target) => onLink(target, true, (link) => link.text(`42["m","${'x'.repeat(1_100_000)}"]`)),
-  },
-];
+export const ATTACKS: Readonly<Record<string, Attack>> = {
+  'noise instead of TLS': (random, target) => raw(target, noise(random, random.int(1, 2_000))),
+  'a spoilt ClientHello': async (random, target) => raw(target, damage(random, await clientHello())),
+  'a record that never ends': (_random, target) => raw(target, Buffer.from([22, 3, 1, 0x40, 0, 1]), 1_000),
+  'HTTP instead of TLS': (random, target) => raw(target, random.pick(BAD_HEADS)),
+  'TLS without a certificate': (random, target) => overTls(target, false, random.pick(BAD_HEADS)),
+  'a bad request under TLS': (random, target) => overTls(target, true, random.pick(BAD_HEADS)),
+  'noise under TLS': (random, target) => overTls(target, true, noise(random, random.int(1, 9_000))),
+  'a bad frame': (random, target) => onLink(target, random.chance(0.5), (link) => link.write(badFrame(random))),
+  'a bad packet': (random, target) => onLink(target, random.chance(0.5), (link) => link.text(random.pick(BAD_PACKETS))),
+  'a bad greeting': (random, target) => onLink(target, false, (link) => link.text(random.pick(BAD_GREETINGS))),
+  'a message of more than a megabyte': (_random, target) => onLink(target, true, (link) => link.text(`42["m","${'x'.repeat(1_100_000)}"]`)),
+};
 
 /** One attack over its own link, with or without a greeting. Either side may then close it. */
-async function onLink(target: LinkOptions, greeted: boolean, blow: (link: KioskLink) => void): Promise<void> {
+async function onLink(target: LinkOptions, greeted: boolean, attack: (link: KioskLink) => void): Promise<void> {
   const link = await KioskLink.open(target, greeted).catch(() => null);
   if (link === null) return;
-  blow(link);
+  attack(link);
   await Promise.race([link.closed, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS / 40))]);
   link.close();
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { Connection } from '../../main/client/connection';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Hello } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
 import { loadBundle } from '../../main/site/load';
@@ -73,20 +73,17 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   const memoryBefore = await memoryOf(pid);
   const failures: string[] = [];
 
-  const calmSellers = MEMBERS.map((kiosk) => new Seller(site, kiosk, failures));
-  await new Promise((resolve) => setTimeout(resolve, CALM_MS));
-  const calm = latencies((await Promise.all(calmSellers.map((seller) => seller.stop()))).flat());
-
-  const sellers = MEMBERS.map((kiosk) => new Seller(site, kiosk, failures));
+  const calm = await measureSales(site, failures, () => sleep(CALM_MS));
   const began = performance.now();
   const sender = new Sender(target, random, site, victim);
-  while (sender.sent < count) {
-    await sender.batch(Math.min(BATCH, count - sender.sent));
-    onProgress(sender.sent);
-  }
-  await sender.close();
+  const attacked = await measureSales(site, failures, async () => {
+    while (sender.sent < count) {
+      await sender.batch(Math.min(BATCH, count - sender.sent));
+      onProgress(sender.sent);
+    }
+    sender.close();
+  });
   const seconds = (performance.now() - began) / 1_000;
-  const attacked = latencies((await Promise.all(sellers.map((seller) => seller.stop()))).flat());
 
   const after = await site.status(victim);
   if (after.pid !== pid || after.problem !== null)
@@ -116,7 +113,7 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
 }
 
 async function targetAt(site: Site, kiosk: number): Promise<LinkOptions> {
-  const file = JSON.parse(await readFile(site.siteFile, 'utf8')) as { site: string; uid: string; kiosks: { id: number; port: number }[] };
+  const file = await site.readSite();
   const bundle = await loadBundle(site.siteFolder, ROGUE, file.uid);
   if (!bundle.ok) throw new Error(bundle.message);
   const hello: Hello = {
@@ -160,11 +157,11 @@ class Sender {
     const until = this.sent + count;
     while (this.sent < until) {
       if ((this.handshakes + 2) * PER_HANDSHAKE <= this.sent && this.random.chance(0.02)) {
-        const attack = this.random.pick(ATTACKS);
+        const [name, attack] = this.random.pick(Object.entries(ATTACKS));
         // Don't wait: attackers do not take turns.
-        void attack.run(this.random, this.target).catch(() => undefined);
+        void attack(this.random, this.target).catch(() => undefined);
         this.handshakes += 1;
-        this.count(attack.name, attack.sends);
+        this.count(name);
         continue;
       }
       const link = await this.linked();
@@ -172,7 +169,7 @@ class Sender {
       link.text(
         `42${JSON.stringify(this.random.chance(0.9) ? ['m', malformed(this.random)] : [malformed(this.random), malformed(this.random)])}`,
       );
-      this.count('a malformed message', 1);
+      this.count('a malformed message');
       await link.drained();
     }
     // Its answer to a later request shows that it has read all of them, or nearly all.
@@ -181,13 +178,13 @@ class Sender {
     this.worstResponseMs = Math.max(this.worstResponseMs, performance.now() - asked);
   }
 
-  async close(): Promise<void> {
+  close(): void {
     this.link?.close();
   }
 
-  private count(name: string, sends: number): void {
-    this.sent += sends;
-    this.attacks.set(name, (this.attacks.get(name) ?? 0) + sends);
+  private count(name: string): void {
+    this.sent += 1;
+    this.attacks.set(name, (this.attacks.get(name) ?? 0) + 1);
   }
 
   private async linked(): Promise<KioskLink> {
@@ -195,49 +192,36 @@ class Sender {
       this.handshakes += 1;
       this.link = await KioskLink.open(this.target).catch(() => null);
       // The kiosk has refused too many connections from this address.
-      if (this.link === null) await new Promise((resolve) => setTimeout(resolve, 200));
+      if (this.link === null) await sleep(200);
     }
     return this.link;
   }
 }
 
-/** Sells one ticket after another at a kiosk until it is stopped. */
-class Seller {
-  private over = false;
-  private readonly name = `seller-${randomUUID()}`;
-  private readonly done: Promise<number[]>;
-
-  constructor(
-    site: Site,
-    private readonly kiosk: number,
-    private readonly failures: string[],
-  ) {
-    this.done = this.sell(site);
-  }
-
-  stop(): Promise<number[]> {
-    this.over = true;
-    return this.done;
-  }
-
-  private async sell(site: Site): Promise<number[]> {
-    const times: number[] = [];
-    const connection: Connection = await site.connect(this.kiosk);
-    for (let number = 1; !this.over; number += 1) {
+/** Sells one ticket after another at every member while `work` runs. Each refusal is added to `failures`. */
+async function measureSales(site: Site, failures: string[], work: () => Promise<void>): Promise<Latencies> {
+  const times: number[] = [];
+  let isOver = false;
+  const sellers = MEMBERS.map(async (kiosk) => {
+    const connection = await site.connect(kiosk);
+    while (!isOver) {
       const began = performance.now();
-      const id = `${this.name}:${number}`;
-      let answer: Response;
+      const id = randomUUID();
+      let response: Response;
       // Repeat the request like a clerk. The total time counts.
-      do answer = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
-      while (isTransient(answer) && !this.over);
+      do response = await connection.execute({ op: 'buy', items: [{ n: 1 }], id, timeoutMs: STALL_MS });
+      while (isTransient(response) && !isOver);
       times.push(performance.now() - began);
-      if (answer.ok || this.over) continue;
-      this.failures.push(`a sale at kiosk ${this.kiosk} was refused: ${answer.reason}: ${answer.message}`);
+      if (response.ok || isOver) continue;
+      failures.push(`a sale at kiosk ${kiosk} was refused: ${response.reason}: ${response.message}`);
       break;
     }
     connection.close();
-    return times;
-  }
+  });
+  await work();
+  isOver = true;
+  await Promise.all(sellers);
+  return latencies(times);
 }
 
 /** Reports whether a request may succeed if it is repeated. A busy machine's disk can stall for a second, whatever the attacks do. */
