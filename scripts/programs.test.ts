@@ -1,22 +1,15 @@
-import { execFile } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { TestProcess } from '../e2e/harness/process';
 
-const execute = promisify(execFile);
 const root = path.resolve(import.meta.dirname, '..');
 
 /** Runs a built program. @returns the exit status and everything it printed */
-async function run(program: string, args: readonly string[]): Promise<{ status: number; text: string }> {
+async function run(program: string, args: readonly string[]): Promise<{ status: number | string; text: string }> {
   const [file = '', ...first] = program.split(' ');
-  try {
-    const { stdout, stderr } = await execute(process.execPath, [path.join(root, file), ...first, ...args]);
-    return { status: 0, text: stdout + stderr };
-  } catch (error) {
-    const { code, stdout, stderr } = error as { code: number; stdout: string; stderr: string };
-    return { status: code, text: stdout + stderr };
-  }
+  const child = new TestProcess([process.execPath, path.join(root, file), ...first, ...args]);
+  return { status: await child.ended, text: child.stdout + child.stderr };
 }
 
 describe('every program has a help text', () => {

@@ -22,7 +22,8 @@ let browser: Promise<Browser> | undefined;
 
 /** The page to test: Electron's own, or the same page in the Chromium of this project. */
 export async function pageOf(app: ElectronApplication, electron: Page): Promise<Page> {
-  const { launchOptions } = test.info().project.use;
+  // The demo runs outside of a test.
+  const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
   if (launchOptions === undefined) return electron;
   // A window only becomes visible when something is drawn. If it is emptied before, it stays hidden.
   // Repeat the whole call: V8 may collect the answer before it is sent.

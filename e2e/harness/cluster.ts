@@ -1,9 +1,9 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
-import { test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
+import { test as base, expect as baseExpect, type ElectronApplication, type Page } from '@playwright/test';
 import { missingTools, PrivateCups } from '../../main/printing/testing/cups';
-import { killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
+import { isRunning, killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { hasSandbox } from '../../scripts/start/sandbox.mjs';
 import { seasonFile } from '../../scripts/start/season.mjs';
 import { pageOf } from './chromium';
@@ -14,6 +14,9 @@ import { removeFolder, Site } from './site';
 
 /** Three windows may start at once on a busy machine with a cold disk cache. */
 export const START_MS = 60_000;
+
+/** Waits as long as playwright.config.ts says, also in the demo, which runs without that file. */
+export const expect = baseExpect.configure({ timeout: 60_000 });
 
 /** The program for a kiosk's window, and its first arguments. */
 export interface Program {
@@ -41,12 +44,12 @@ export interface KioskWindow {
 export class Cluster extends Site {
   private readonly windows = new Map<number, KioskWindow>();
 
-  private constructor(private readonly electron: Program) {
+  protected constructor(private readonly electron = unpackedProgram()) {
     super();
   }
 
   /** @param args arguments for `site create` that define the events */
-  static make(args: readonly string[], kiosks = 5, members = 3, program = unpackedProgram()): Promise<Cluster> {
+  static make(args: readonly string[], kiosks = 5, members = 3, program?: Program): Promise<Cluster> {
     return new Cluster(program).createFiles({ name: 'e2e', args, kiosks, members });
   }
 
@@ -58,13 +61,13 @@ export class Cluster extends Site {
     return this.kiosk(id).page;
   }
 
-  /** Opens a kiosk's window. Resolves when its page exists. */
-  async open(id: number): Promise<KioskWindow> {
+  /** Opens a kiosk's window. Resolves when its page exists. @param layout the switches that set its size or its place */
+  async open(id: number, layout = ['--window-width=1280', '--window-height=800']): Promise<KioskWindow> {
     const { executablePath, args, sandbox } = this.electron;
     const app = await launch({
       executablePath,
       chromiumSandbox: sandbox,
-      args: ['--lang=en-US', '--window-width=1280', '--window-height=800', ...args, ...this.kioskArgs(id)],
+      args: ['--lang=en-US', ...layout, ...args, ...this.kioskArgs(id)],
       // A killed Chromium leaves temporary files. They are deleted with the test's folder.
       env: { ...process.env, ELECTRON_RENDERER_URL: '', TMPDIR: this.folder } as Record<string, string>,
     });
@@ -191,7 +194,7 @@ export class Cluster extends Site {
 
 /** Kills an app that Playwright has started, unless it has ended already. */
 export async function killApp(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
+  if (!isRunning(child)) return;
   const ended = once(child, 'exit');
   killProcess(child);
   await ended;
@@ -247,5 +250,3 @@ export function runInPage(app: ElectronApplication, script: string): Promise<unk
 export function onlyInElectron(reason: string) {
   return { tag: '@electron', annotation: { type: 'only in Electron', description: reason } };
 }
-
-export { expect };

@@ -49,12 +49,13 @@ export function printDialog(page: Page) {
   return page.getByRole('dialog', { name: 'Print tickets' });
 }
 
-/** Prints with Enter, waits until everything is printed, and closes the dialog with Enter. */
-export async function print(page: Page): Promise<void> {
+/** Prints with Enter, waits until everything is printed and then for `pause`, and closes the dialog with Enter. */
+export async function print(page: Page, pause?: () => Promise<void>): Promise<void> {
   const dialog = printDialog(page);
   await dialog.locator('button:focus', { hasText: /^Print/ }).waitFor();
   await page.keyboard.press('Enter');
   await dialog.locator('[data-testid=print-job][data-stage=printed]').waitFor();
+  await pause?.();
   await dialog.locator('button:focus', { hasText: 'Done' }).waitFor();
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();

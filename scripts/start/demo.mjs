@@ -26,16 +26,26 @@ export function demoFolder() {
 }
 
 /**
- * Makes a demo site in a folder unless it has one: three members, and a season of soccer.
+ * Makes the demo site unless it exists: three members, and a season of soccer.
  * @returns the path of its site file, and whether the site is new
  */
-export function makeDemoSite(folder = demoFolder(), kiosks = ALL_KIOSKS.length) {
+export function makeDemoSite() {
+  const folder = demoFolder();
   const site = path.join(folder, 'site.json');
   const existed = existsSync(site);
   // `site create` also adds the signing key to an old demo site.
   if (!existed || !existsSync(path.join(folder, 'tickets.pub'))) {
     mkdirSync(folder, { recursive: true });
-    const options = ['--site', 'demo', '--kiosks', String(kiosks), '--members', String(DEMO_KIOSKS.length), '--from', seasonFile()];
+    const options = [
+      '--site',
+      'demo',
+      '--kiosks',
+      String(ALL_KIOSKS.length),
+      '--members',
+      String(DEMO_KIOSKS.length),
+      '--from',
+      seasonFile(),
+    ];
     const { status, stderr, error } = spawnSync(process.execPath, [builtProgram('cli'), 'site', 'create', folder, ...options]);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
@@ -69,20 +79,8 @@ export async function renewSeason(siteFile) {
   if (shown === null || shown.state.events.some(({ ended }) => !ended)) return false;
   for (const { id, name, starts, capacity, categories } of seasonFrom(Date.now())) {
     const prices = categories.map((category) => `${category.id}=${(category.price / 100).toFixed(2)}`).join(',');
-    await sendCommand(
-      siteFile,
-      'event',
-      'create',
-      id,
-      '--capacity',
-      String(capacity),
-      '--price',
-      prices,
-      '--starts',
-      starts,
-      '--name',
-      name,
-    );
+    const options = ['--capacity', String(capacity), '--price', prices, '--starts', starts, '--name', name];
+    await sendCommand(siteFile, 'event', 'create', id, ...options);
   }
   return true;
 }

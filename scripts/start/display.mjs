@@ -31,7 +31,7 @@ export async function startDisplay({ endsWithLastWindow = false, size = '1920x10
   const [program = '', ...args] = [...wrapper, 'Xvfb', '-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp'];
   if (endsWithLastWindow) args.push('-terminate');
   const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
-  const pipe = /** @type {import('node:net').Socket} */ (server.stdio[3]);
+  const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_MS);
   const failed = once(server, 'exit').then(() => {
     throw new SetupError('the virtual display (Xvfb) did not start');
@@ -41,11 +41,6 @@ export async function startDisplay({ endsWithLastWindow = false, size = '1920x10
   clearTimeout(timer);
   return {
     name: `:${String(text).trim()}`,
-    /** Lets this process end while the display is running. */
-    unref: () => {
-      server.unref();
-      pipe.unref();
-    },
     stop: async () => {
       if (!isRunning(server)) return;
       const gone = once(server, 'exit');
