@@ -1,14 +1,15 @@
-import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
-import type { FoundFile, OpenedFile } from '../../shared/api/assistant';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { FileKey2, FolderOpen } from 'lucide-react';
+import { type DragEvent, type FormEvent, useState } from 'react';
+import type { AssistantState, FoundFile, OpenedFile } from '../../shared/api/assistant';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
-import { routeQuery } from '../api/queries';
+import { call } from '../api/call';
+import { routeQuery, useCall } from '../api/queries';
 import { messages, setLanguage, useLanguage } from '../messages';
-import { Segmented } from '../ui/fields';
-import { CodeStep } from './CodeStep';
-import { FileStep } from './FileStep';
-import { OptionsStep } from './OptionsStep';
+import { Button } from '../ui/Button';
+import { ErrorLine } from '../ui/errors';
+import { Checkbox, Segmented } from '../ui/fields';
 
 /** Interval for checking for USB sticks and printers. */
 const POLL_MS = 2_000;
@@ -54,4 +55,193 @@ export function Assistant() {
 function choose(next: Language): void {
   document.documentElement.lang = next;
   setLanguage(next);
+}
+
+interface CodeStepProps {
+  readonly file: FoundFile;
+  readonly onOpened: (opened: OpenedFile) => void;
+  readonly onBack: () => void;
+}
+
+/** Asks for the code that opens the file. */
+function CodeStep({ file, onOpened, onBack }: CodeStepProps) {
+  const [code, setCode] = useState('');
+  const { mutate, isPending: busy, error } = useCall('open');
+  const open = (event: FormEvent) => {
+    event.preventDefault();
+    mutate({ text: file.text, code }, { onSuccess: onOpened });
+  };
+  return (
+    <form className="assistant-card" onSubmit={open}>
+      <h2>{messages.assistant.codeTitle(file.kiosk, file.name)}</h2>
+      <label className="assistant-field">
+        <span className="label">{messages.assistant.code}</span>
+        <input
+          className="assistant-code"
+          autoComplete="off"
+          autoCapitalize="characters"
+          spellCheck={false}
+          maxLength={60}
+          // biome-ignore lint/a11y/noAutofocus: this is the only field of the step
+          autoFocus
+          value={code}
+          aria-describedby="assistant-code-hint"
+          onChange={(event) => setCode(event.target.value)}
+        />
+      </label>
+      <p id="assistant-code-hint" className="assistant-hint">
+        {messages.assistant.codeHint}
+      </p>
+      <ErrorLine error={error} className="assistant-error" />
+      <div className="assistant-actions">
+        <Button onClick={onBack}>{messages.assistant.back}</Button>
+        <Button type="submit" kind="primary" disabled={busy || code.trim() === ''}>
+          {busy ? messages.assistant.opening : messages.common.open}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+interface FileStepProps {
+  readonly state: AssistantState | null;
+  readonly onFile: (file: FoundFile) => void;
+}
+
+/** Asks for the kiosk's provisioning file: from a USB stick, by drag and drop, by a dialog, or as text. */
+function FileStep({ state, onFile }: FileStepProps) {
+  const [over, setOver] = useState(false);
+  // `load` takes the text of a file, or null to ask for a file in the system's dialog.
+  const { mutate: load, error } = useMutation({
+    mutationFn: (text: string | null) => (text === null ? call('choose') : call('read', text)),
+    onSuccess: (file) => file !== null && onFile(file),
+  });
+  const drop = async (event: DragEvent) => {
+    event.preventDefault();
+    setOver(false);
+    const [file] = event.dataTransfer.files;
+    if (file !== undefined) load(await file.text());
+  };
+  return (
+    <section className="assistant-card" aria-labelledby="assistant-file">
+      <h2 id="assistant-file">{messages.assistant.fileTitle}</h2>
+      <p>{messages.assistant.welcome}</p>
+      {state?.site != null && <p>{messages.assistant.packedFor(state.site.place || state.site.id)}</p>}
+      {state !== null && state.found.length > 0 && (
+        <>
+          <h3 className="label">{messages.assistant.found}</h3>
+          <ul className="assistant-files">
+            {state.found.map((file) => (
+              <li key={`${file.site}-${file.kiosk}`}>
+                <Button icon={FileKey2} onClick={() => onFile(file)}>
+                  <span>
+                    {messages.assistant.kiosk(file.kiosk, file.name)}
+                    <small>{messages.assistant.ofSite(file.site)}</small>
+                  </span>
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the button inside */}
+      <div
+        className="assistant-drop"
+        data-over={over}
+        data-testid="drop"
+        onDragOver={(event) => {
+          event.preventDefault();
+          setOver(true);
+        }}
+        onDragLeave={() => setOver(false)}
+        onDrop={drop}
+      >
+        <p>{messages.assistant.drop}</p>
+        <Button icon={FolderOpen} onClick={() => load(null)}>
+          {messages.assistant.choose}
+        </Button>
+      </div>
+      <label className="assistant-field">
+        <span className="label">{messages.assistant.paste}</span>
+        <textarea
+          rows={2}
+          spellCheck={false}
+          value=""
+          onChange={() => undefined}
+          onPaste={(event) => load(event.clipboardData.getData('text'))}
+        />
+      </label>
+      <ErrorLine error={error} className="assistant-error" />
+    </section>
+  );
+}
+
+/** Stands for "PDF to a folder" in the list. No printer has an empty name. */
+const FOLDER = '';
+
+interface OptionsStepProps {
+  readonly opened: OpenedFile;
+  readonly printers: AssistantState['printers'];
+  readonly onBack: () => void;
+}
+
+/** Asks for the printer and the options of this kiosk. */
+function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
+  const [chosen, setChosen] = useState<string | null>(null);
+  const [kioskMode, setKioskMode] = useState(true);
+  const [printsAtOnce, setPrintsAtOnce] = useState(true);
+  const [startAtLogin, setStartAtLogin] = useState(true);
+  const test = useCall('testPrint');
+  const install = useCall('finish');
+  const busy = install.isPending || install.isSuccess;
+  const named = printers.flatMap(({ name, label }) => (name === null ? [] : [{ name, label }]));
+  const printer = chosen ?? printers.find(({ isDefault }) => isDefault)?.name ?? FOLDER;
+  const language = useLanguage();
+  const finish = (event: FormEvent) => {
+    event.preventDefault();
+    const choices = { kioskMode, printsAtOnce, startAtLogin, language, printer: printer === FOLDER ? null : printer };
+    install.mutate(choices);
+  };
+  return (
+    <form className="assistant-card" onSubmit={finish}>
+      <h2>{messages.assistant.optionsTitle(opened.kiosk, opened.name, opened.place || opened.site)}</h2>
+      <label className="assistant-field">
+        <span className="label">{messages.assistant.printer}</span>
+        <select
+          value={printer}
+          onChange={(event) => {
+            setChosen(event.target.value);
+            test.reset();
+          }}
+        >
+          <option value={FOLDER}>{messages.print.folder}</option>
+          {named.map(({ name, label }) => (
+            <option key={name} value={name}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </label>
+      {printer !== FOLDER && (
+        <div className="assistant-test">
+          <Button disabled={test.isPending} onClick={() => test.mutate(printer)}>
+            {test.isPending ? messages.assistant.printing : messages.assistant.testPrint}
+          </Button>
+          <p role="status">{test.isSuccess ? messages.assistant.tested : ''}</p>
+        </div>
+      )}
+      <Checkbox className="assistant-check" label={messages.assistant.printsAtOnce} checked={printsAtOnce} onChecked={setPrintsAtOnce} />
+      <Checkbox className="assistant-check" label={messages.assistant.kioskMode} checked={kioskMode} onChecked={setKioskMode} />
+      <Checkbox className="assistant-check" label={messages.assistant.startAtLogin} checked={startAtLogin} onChecked={setStartAtLogin} />
+      <ErrorLine error={install.error ?? test.error} className="assistant-error" />
+      <div className="assistant-actions">
+        <Button disabled={busy} onClick={onBack}>
+          {messages.assistant.back}
+        </Button>
+        <Button type="submit" kind="primary" disabled={busy}>
+          {busy ? messages.assistant.finishing : messages.assistant.finish}
+        </Button>
+      </div>
+    </form>
+  );
 }

@@ -1,11 +1,19 @@
 import { KeyRound, UserPlus, UserRound } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import type { ClerkRequest } from '../../shared/commands/clerk';
+import { PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
+import { makeSlug } from '../features/slug';
+import { toast } from '../features/Toast';
+import { useAction } from '../features/useAction';
+import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+import { Checkbox, TextField } from '../ui/fields';
 import { EmptyState, PageHead } from '../ui/layout';
-import { ClerkDialog } from './ClerkDialog';
 
 /** The clerks of the site and their permissions. */
 export function ClerksScreen({ view }: { view: KioskView }) {
@@ -48,4 +56,70 @@ export function ClerksScreen({ view }: { view: KioskView }) {
 function permissionsText({ permissions }: ClerkView): string {
   if (permissions.includes('clerks')) return messages.clerks.manager;
   return permissions.map((permission) => messages.clerks.permissions[permission]).join(' · ') || messages.clerks.nothing;
+}
+
+interface ClerkDialogProps {
+  /** Null for a new clerk. The caller keeps it up to date. */
+  readonly clerk: ClerkView | null;
+  readonly view: KioskView;
+  readonly onClose: () => void;
+}
+
+/** A clerk's name, permissions and PIN. */
+function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
+  // The state holds only what was edited. Everything else follows the log.
+  const [name = clerk?.name ?? '', setName] = useState<string>();
+  const [touched, setTouched] = useState<Partial<Record<Permission, boolean>>>({});
+  const current = clerk?.permissions ?? ['sell', 'reprint', 'admit'];
+  const permissions = PERMISSIONS.filter((permission) => touched[permission] ?? current.includes(permission));
+  const [pin, setPin] = useState('');
+  const [active = clerk?.active ?? true, setActive] = useState<boolean>();
+  const { run, busy, error, dialog } = useAction(onClose);
+  const pinReady = pin.length >= PIN_DIGITS_MIN || (clerk !== null && pin === '');
+  const ready = name.trim() !== '' && pinReady && !busy;
+
+  const submit = async () => {
+    if (!ready) return;
+    const title = name.trim();
+    const taken = [...view.session.clerks.map(({ id }) => id), 'operator'];
+    const action: ClerkRequest['action'] =
+      clerk === null
+        ? { kind: 'add', target: makeSlug(title, taken, 'clerk'), name: title, permissions, pin }
+        : {
+            kind: 'change',
+            target: clerk.id,
+            // Only what was edited, because another manager may have changed the rest meanwhile.
+            ...(title === clerk.name ? {} : { name: title }),
+            ...(Object.keys(touched).length === 0 ? {} : { permissions }),
+            ...(active === clerk.active ? {} : { active }),
+            ...(pin === '' ? {} : { pin }),
+          };
+    if (!(await run({ op: 'clerk', action }))?.ok) return;
+    onClose();
+    toast(messages.common.saved(title));
+  };
+
+  return (
+    <Dialog title={clerk === null ? messages.clerks.add : messages.common.editThis(clerk.name)} onClose={onClose}>
+      <DialogForm className="form-beside" onSubmit={submit}>
+        <TextField label={messages.common.name} autoCapitalize="words" maxLength={60} value={name} onValue={setName} />
+        <fieldset className="options">
+          <legend className="label">{messages.clerks.may}</legend>
+          {PERMISSIONS.map((permission) => (
+            <Checkbox
+              key={permission}
+              label={messages.clerks.permissions[permission]}
+              checked={permissions.includes(permission)}
+              onChecked={(checked) => setTouched({ ...touched, [permission]: checked })}
+            />
+          ))}
+        </fieldset>
+        <PinField label={clerk === null ? messages.setUp.pin : messages.clerks.newPin} pin={pin} onPin={setPin} focused={false} />
+        {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
+      </DialogForm>
+      <ErrorLine error={error} />
+      <DialogActions confirm={messages.common.save} disabled={!ready} />
+      {dialog}
+    </Dialog>
+  );
 }

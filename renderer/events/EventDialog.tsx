@@ -8,7 +8,7 @@ import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
@@ -122,15 +122,13 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
                 value={category.quota}
                 onChange={(typed) => setCategory(category.key, { quota: typed.target.value })}
               />
-              <button
-                type="button"
-                className="icon-button button-quiet"
+              <IconButton
+                icon={X}
+                kind="quiet"
                 disabled={form.categories.length === 1}
-                aria-label={messages.events.removeCategory(index + 1)}
+                label={messages.events.removeCategory(index + 1)}
                 onClick={() => set({ categories: form.categories.filter(({ key }) => key !== category.key) })}
-              >
-                <X aria-hidden="true" />
-              </button>
+              />
             </div>
           ))}
           {form.categories.length < CATEGORIES_MAX && (

@@ -1,8 +1,12 @@
+import { ExternalLink } from 'lucide-react';
 import { useRef, useState } from 'react';
+import { call } from '../api/call';
+import { windowMode } from '../api/queries';
 import { isRepeatedTap } from '../input/touch';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
-import { OpenButton } from './OpenButton';
 
 interface Outcome {
   readonly content: string | DisplayError;
@@ -43,5 +47,15 @@ export function Toast() {
         </p>
       </div>
     </div>
+  );
+}
+
+/** Opens a saved file in the desktop's program for it. A window that is locked to the counter has no such button. */
+export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
+  if (windowMode() === 'counter') return null;
+  return (
+    <Button icon={ExternalLink} onClick={() => void call('openFile', file).catch(onError)}>
+      {messages.common.open}
+    </Button>
   );
 }

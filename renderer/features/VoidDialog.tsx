@@ -4,6 +4,7 @@ import { MAX_REASON_LETTERS } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
+import { Choice } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, messageError } from '../ui/errors';
 import { TextField } from '../ui/fields';
@@ -91,9 +92,9 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
-              <button key={key} type="button" className="choice" aria-pressed={reason === text} onClick={() => setReason(text)}>
+              <Choice key={key} on={reason === text} onClick={() => setReason(text)}>
                 {text}
-              </button>
+              </Choice>
             );
           })}
         </fieldset>
@@ -146,18 +147,13 @@ function TicketChoice({ tickets, kept, onKept }: TicketChoiceProps) {
   return (
     <fieldset className="options" data-testid="void-tickets">
       <legend className="label">{messages.voiding.tickets}</legend>
-      <button
-        type="button"
-        className="choice"
-        aria-pressed={kept.size === 0}
-        onClick={() => onKept(new Set(kept.size === 0 ? tickets.map(({ key }) => key) : []))}
-      >
+      <Choice on={kept.size === 0} onClick={() => onKept(new Set(kept.size === 0 ? tickets.map(({ key }) => key) : []))}>
         {messages.voiding.all(tickets.length)}
-      </button>
+      </Choice>
       {tickets.map(({ key, text, used }) => (
-        <button key={key} type="button" className="choice" aria-pressed={kept.size > 0 && !kept.has(key)} onClick={() => toggle(key)}>
+        <Choice key={key} on={kept.size > 0 && !kept.has(key)} onClick={() => toggle(key)}>
           {used ? `${text} · ${messages.voiding.wasUsed}` : text}
-        </button>
+        </Choice>
       ))}
     </fieldset>
   );

@@ -1,14 +1,38 @@
-import { Settings2, UserRound, UserRoundPlus } from 'lucide-react';
+import {
+  Banknote,
+  CircleCheck,
+  CircleSlash,
+  Hourglass,
+  Lock,
+  LogOut,
+  type LucideIcon,
+  OctagonAlert,
+  PlugZap,
+  Settings2,
+  Unplug,
+  UserRound,
+  UserRoundPlus,
+} from 'lucide-react';
 import { useState } from 'react';
+import { allows } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
+import type { SessionView } from '../../shared/api/session';
+import { CATALOGUES } from '../../shared/i18n';
+import { LANGUAGES } from '../../shared/i18n/languages';
+import { notify } from '../api/call';
 import { useNow } from '../api/clock';
-import { messages } from '../messages';
+import { useSettings } from '../api/useSettings';
+import { AgreementDots } from '../features/AgreementDots';
+import { isOffline } from '../features/offline';
+import { messages, useLanguage } from '../messages';
+import { sellingStatus } from '../sell/sellCheck';
+import { Button, IconButton } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { Segmented, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
-import { ClerkMenu } from './ClerkMenu';
-import { MajorityBar } from './MajorityBar';
 import { NoticeLines } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
-import { SettingsDialog } from './SettingsDialog';
+import { screensFor } from './screens';
 
 /** Interval for updating the minutes. */
 const CLOCK_MS = 5_000;
@@ -62,9 +86,7 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
           </span>
         </button>
       ) : (
-        <button type="button" className="icon-button" aria-label={messages.settings.title} onClick={() => setOpen('settings')}>
-          <Settings2 aria-hidden="true" />
-        </button>
+        <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpen('settings')} />
       )}
       {open === 'clerk' && inside && onShift && (
         <ClerkMenu view={view} onShift={onShift} onSettings={() => setOpen('settings')} onClose={close} />
@@ -80,5 +102,130 @@ function Clock({ timeZone }: { timeZone: string }) {
     <time className="clock" dateTime={now.toISOString()}>
       {formatTime(now, timeZone)}
     </time>
+  );
+}
+
+interface ClerkMenuProps {
+  readonly view: KioskView;
+  readonly onShift: () => void;
+  readonly onSettings: () => void;
+  readonly onClose: () => void;
+}
+
+/** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
+function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
+  const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
+    <button
+      type="button"
+      className="menu-item"
+      onClick={() => {
+        onClose();
+        onSelect();
+      }}
+    >
+      <Icon aria-hidden="true" />
+      <span className="row-text">
+        <strong>{title}</strong>
+        {hint !== null && <span>{hint}</span>}
+      </span>
+    </button>
+  );
+  const texts = messages.clerkMenu;
+  const signedIn = session.state === 'signed_in';
+  const shift = session.shift === null ? texts.noShift : texts.shift(session.shift.shift);
+  return (
+    <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
+      <div className="menu">
+        {screensFor(session).includes('shift') && item(Banknote, messages.shift.title, shift, onShift)}
+        {signedIn && item(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
+        {signedIn && item(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
+        {item(Settings2, messages.settings.title, null, onSettings)}
+      </div>
+      <DialogActions close={messages.common.close} />
+    </Dialog>
+  );
+}
+
+const ICONS = {
+  starting: PlugZap,
+  selling: CircleCheck,
+  waiting: Hourglass,
+  cut_off: Unplug,
+  offline: Unplug,
+  removed: CircleSlash,
+  faulty: OctagonAlert,
+} as const;
+
+/** Whether this kiosk can sell, who leads, and how many kiosks it reaches. With each sale, a dot per kiosk lights up as it agrees. */
+function MajorityBar({ view, left }: { view: KioskView; left: number }) {
+  const status = sellingStatus(view);
+  const Icon = ICONS[status];
+  return (
+    <div className={`majority majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
+      <Icon aria-hidden="true" className="majority-icon" />
+      <div>
+        <strong className="majority-title">
+          {status === 'offline' ? messages.reserve.cutOff(left) : messages.majority[status]}
+          {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
+        </strong>
+        <span className="majority-detail">{detailText(view)}</span>
+      </div>
+    </div>
+  );
+}
+
+function detailText(view: KioskView): string {
+  if (view.role === 'removed') return messages.majority.notMember;
+  if (view.role === 'faulty') return messages.majority.startAgain;
+  if (view.connection === 'starting') return messages.majority.connecting;
+  const unreported = view.reserve?.unreported.length ?? 0;
+  if (isOffline(view) && unreported > 0) return messages.reserve.toReport(unreported);
+  const leader = view.leader === null ? messages.majority.noLeader : messages.majority.leader(view.leader);
+  return `${messages.majority.reached(view.reached, view.memberCount)} · ${leader}`;
+}
+
+const LOCK_MINUTES = [1, 5, 15, 0] as const;
+const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
+
+/** Language and theme. A clerk also sets the sounds, and a manager the automatic lock. */
+function SettingsDialog({ session, onClose }: { session: SessionView; onClose: () => void }) {
+  const [{ theme, lockMinutes, sound }, change] = useSettings();
+  const language = useLanguage();
+  return (
+    <Dialog title={messages.settings.title} onClose={onClose}>
+      <Segmented
+        label={messages.language.label}
+        value={language}
+        options={LANGUAGES.map((value) => ({ value, label: CATALOGUES[value].language.name }))}
+        onChange={(next) => change({ language: next })}
+      />
+      <Segmented
+        label={messages.theme.label}
+        value={theme}
+        options={toOptions(THEMES, messages.theme)}
+        onChange={(next) => change({ theme: next })}
+      />
+      {allows(session, ['clerks']) && (
+        <Segmented
+          label={messages.settings.lock}
+          value={String(lockMinutes)}
+          options={LOCK_MINUTES.map((n) => ({ value: String(n), label: messages.settings.minutes(n) }))}
+          onChange={(next) => change({ lockMinutes: Number(next) })}
+        />
+      )}
+      {allows(session, 'clerk') && (
+        <Segmented
+          label={messages.settings.sound}
+          value={sound ? 'on' : 'off'}
+          options={toOptions(['on', 'off'] as const, messages.settings.sounds)}
+          onChange={(next) => change({ sound: next === 'on' })}
+        />
+      )}
+      <div className="dialog-actions">
+        <Button kind="primary" onClick={onClose}>
+          {messages.common.done}
+        </Button>
+      </div>
+    </Dialog>
   );
 }

@@ -3,7 +3,7 @@ import { dayRange } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { isOnDay } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
-import { ALL, eventOptions, Picker } from '../features/Picker';
+import { ALL, eventOptions, Picker } from '../features/filters';
 import { messages } from '../messages';
 import { formatFullDate, formatNumber } from '../ui/format';
 

@@ -1,16 +1,22 @@
 import { BookmarkPlus } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { isoAtSite, localInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { parseTime } from '../../shared/domain/eventTimes';
+import { byDate, type EventTimes, parseTime, salesEndTime } from '../../shared/domain/eventTimes';
+import { siteTime } from '../api/clock';
+import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
+import { DateField } from '../input/DateField';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
+import { SelectField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
 import { EmptyState, PageHead } from '../ui/layout';
-import { HoldDialog } from './HoldDialog';
 
 interface HoldsScreenProps {
   readonly view: KioskView;
@@ -68,4 +74,63 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
       {making && <HoldDialog view={view} onClose={() => setMaking(false)} />}
     </div>
   );
+}
+
+/** Asks how many tickets to hold, for whom and until when. */
+function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+  const { timeZone } = view.site;
+  const [name, setName] = useState('');
+  const [n, setN] = useState('2');
+  const [event, setEvent] = useState('');
+  // The chosen event stays in the list, so that the choice does not change under the clerk's finger.
+  const events = byDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
+  if (event === '' && events[0] !== undefined) setEvent(events[0].id);
+  // The end of the hold follows the event's times until the clerk edits it.
+  const usual = localInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const [until = usual, setUntil] = useState<string>();
+  const { run, busy, error, dialog } = useAction(onClose);
+  const count = /^\d+$/.test(n) ? Number(n) : 0;
+  const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
+  const submit = async () => {
+    if (!ready) return;
+    const action = { kind: 'make', event, n: count, for: name.trim(), until: isoAtSite(until, timeZone) } as const;
+    if ((await run({ op: 'hold', action }))?.ok) onClose();
+  };
+  return (
+    <Dialog title={messages.holds.make} onClose={onClose}>
+      <p>{messages.holds.text}</p>
+      <DialogForm onSubmit={submit}>
+        <div className="form-pair">
+          <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LETTERS_MAX} value={name} onValue={setName} />
+          <TextField label={messages.sell.quantity} inputMode="numeric" value={n} onValue={setN} />
+          <SelectField
+            label={messages.sales.event}
+            value={event}
+            options={events.map((other) => ({ value: other.id, label: other.name }))}
+            onChange={(id) => {
+              setEvent(id);
+              setUntil(undefined);
+            }}
+          />
+          <DateField label={messages.holds.untilWhen} timeZone={timeZone} value={until} onValue={setUntil} />
+        </div>
+        <ErrorLine error={error} />
+      </DialogForm>
+      <DialogActions confirm={messages.holds.do} disabled={!ready} />
+      {dialog}
+    </Dialog>
+  );
+}
+
+const MS_PER_HOUR = 60 * 60 * 1_000;
+
+/**
+ * Returns the default end of a hold in ISO 8601: half an hour before the event starts, but at least an hour from `now` (ms since 1970), and
+ * not after sales end.
+ */
+export function defaultHoldEnd(event: EventTimes, now: number): string {
+  const usual = event.starts === undefined ? 0 : parseTime(event.starts) - MS_PER_HOUR / 2;
+  const wanted = Math.max(usual, now + MS_PER_HOUR);
+  const salesEnd = salesEndTime(event) ?? 0;
+  return new Date(salesEnd > now ? Math.min(wanted, salesEnd) : wanted).toISOString();
 }

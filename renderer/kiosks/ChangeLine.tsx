@@ -6,6 +6,7 @@ import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
+import { StatusLine } from '../ui/layout';
 import type { ChangeController } from './useChange';
 import { type ChangeRequest, changeKind, listSteps } from './useChange';
 
@@ -21,7 +22,7 @@ export function ChangeLine({ change }: { change: ChangeController }) {
       return null;
     case 'working':
       return (
-        <div className="job" role="status" data-testid="change-result" data-state="working">
+        <StatusLine data-testid="change-result" data-state="working">
           <Working request={state.request} progress={state.progress} />
           {state.withdrawing ? (
             <span>{messages.kiosks.withdrawing}</span>
@@ -30,28 +31,25 @@ export function ChangeLine({ change }: { change: ChangeController }) {
               <Button onClick={singleTap(() => change.withdraw(state.id))}>{messages.kiosks.withdraw}</Button>
             )
           )}
-        </div>
+        </StatusLine>
       );
     case 'done':
       return (
-        <p className="job job-good" role="status" data-testid="change-result" data-state="done">
-          <CircleCheckBig aria-hidden="true" />
+        <StatusLine tone="good" icon={CircleCheckBig} data-testid="change-result" data-state="done">
           <span>{messages.kiosks.done[changeKind(state.request)](state.request.kiosk, state.members.join(' '))}</span>
-        </p>
+        </StatusLine>
       );
     case 'taken_back':
       return (
-        <p className="job" role="status" data-testid="change-result" data-state="taken_back">
-          <Undo2 aria-hidden="true" />
+        <StatusLine icon={Undo2} data-testid="change-result" data-state="taken_back">
           <span>{messages.kiosks.withdrawn(state.kiosk)}</span>
-        </p>
+        </StatusLine>
       );
     case 'refused':
       return (
-        <div className="job job-bad" role="alert" data-testid="change-result" data-state="refused">
-          <CircleAlert aria-hidden="true" />
+        <StatusLine tone="bad" icon={CircleAlert} data-testid="change-result" data-state="refused">
           <ErrorText error={refusalError(state.refusal)} />
-        </div>
+        </StatusLine>
       );
   }
 }
@@ -65,15 +63,14 @@ export function OtherChanges({ pending, change }: { pending: readonly PendingVie
   return pending
     .filter(({ op, requestId, at }) => op === 'change' && requestId !== own && (now < at || now - at >= SLOW_MS))
     .map(({ requestId }) => (
-      <div key={requestId} className="job" role="status" data-testid="other-change">
-        <Hourglass aria-hidden="true" />
+      <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
         <span>{messages.kiosks.underWay}</span>
         {given.has(requestId) ? (
           messages.kiosks.withdrawing
         ) : (
           <Button onClick={singleTap(() => change.withdraw(requestId))}>{messages.kiosks.withdraw}</Button>
         )}
-      </div>
+      </StatusLine>
     ));
 }
 

@@ -1,21 +1,25 @@
 import { type FormEvent, useState } from 'react';
+import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { isKioskId } from '../../shared/constants';
 import { NO_CURRENCY } from '../../shared/domain/money';
+import type { ReserveView } from '../../shared/domain/reserves';
+import { ticketRanges } from '../../shared/i18n/ticketText';
 import { notify } from '../api/call';
+import { useRoute } from '../api/queries';
+import { mightBeOffline } from '../features/offline';
+import { findName } from '../features/orderText';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
 import { TextField } from '../ui/fields';
-import { formatTime } from '../ui/format';
+import { formatTime, formatTimestamp } from '../ui/format';
 import { ChangeLine, OtherChanges } from './ChangeLine';
 import { KioskCard } from './KioskCard';
-import { MembershipHistory } from './MembershipHistory';
 import { MeshPicture } from './MeshPicture';
 import type { News } from './news';
-import { ReserveList } from './ReserveList';
-import type { ChangeController } from './useChange';
-import { findBlockedReason } from './useChange';
+import { type ChangeController, findBlockedReason } from './useChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
@@ -120,4 +124,83 @@ function AddForm({ blocked, change }: { blocked: boolean; change: ChangeControll
       </Button>
     </form>
   );
+}
+
+/** All membership changes from the log, newest first. */
+function MembershipHistory({ view }: { view: KioskView }) {
+  const { data: changes, error, isPending } = useRoute('membershipChanges');
+  return (
+    <section className="card history" aria-label={messages.membership.title}>
+      <h3>{messages.membership.title}</h3>
+      <ErrorLine error={error} />
+      {isPending && <p className="empty">{messages.common.wait}</p>}
+      <ol>
+        {changes?.map((change) => (
+          <li key={change.slot} className="history-row">
+            <strong>{describeChange(change)}</strong>
+            <span>{messages.log.members(change.members.join(' '))}</span>
+            <span className="quiet">
+              {[
+                messages.log.detailsTitle(change.slot),
+                ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
+                ...(change.clerk === null ? [] : [findName(view.session.clerks, change.clerk)]),
+              ].join(' · ')}
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function describeChange({ kind, change, generation }: MembershipChange): string {
+  switch (kind) {
+    case 'founding':
+      return messages.membership.founding;
+    case 'recovery':
+      return messages.kiosks.generation(generation);
+    case 'configuration':
+      return change === null ? messages.membership.unknown : messages.log.change(change);
+  }
+}
+
+/** Lists which kiosk holds which tickets in reserve, as far as this kiosk knows. */
+function ReserveList({ view }: { view: KioskView }) {
+  if (view.reserves.length === 0) return null;
+  const reserves = view.reserves.map((reserve) => withoutSoldHere(reserve, view));
+  return (
+    <section className="card history" aria-label={messages.reserve.title}>
+      <h3>{messages.reserve.title}</h3>
+      <ul>
+        {reserves.map(({ id, kiosk, since, state, items }) => (
+          <li key={id} className="history-row">
+            <span>
+              <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
+              {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
+              {state === 'open' && kiosk !== view.kiosk.id && mightBeOffline(view, kiosk) && (
+                <span className="chip chip-low">{messages.reserve.maybeSold}</span>
+              )}
+            </span>
+            <span>
+              {items
+                .map(({ event, tickets }) => `${findName(view.events, event)}: ${messages.result.numbers(ticketRanges(tickets))}`)
+                .join(' · ')}
+            </span>
+            {state === 'lost' && <span>{messages.reserve.lostText(id)}</span>}
+            <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** The log lacks this kiosk's unreported sales. They took the lowest numbers of its reserve. */
+function withoutSoldHere(reserve: ReserveView, { kiosk, reserve: own }: KioskView): ReserveView {
+  if (reserve.kiosk !== kiosk.id || reserve.state !== 'open' || !own?.unreported.length) return reserve;
+  const items = reserve.items.flatMap(({ event, tickets }) => {
+    const n = own.left.find((left) => left.event === event)?.n ?? 0;
+    return n === 0 ? [] : [{ event, tickets: tickets.slice(-n) }];
+  });
+  return { ...reserve, items };
 }

@@ -1,18 +1,23 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { CircleAlert } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { ArrowDownToLine, ArrowUpToLine, CircleAlert } from 'lucide-react';
+import { type FormEvent, useRef, useState } from 'react';
 import type { LogEntryView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
+import type { EventState } from '../../shared/domain/events';
+import { siteTime } from '../api/clock';
+import { isMember } from '../features/members';
+import { ALL, eventOptions, Picker } from '../features/filters';
+import { eventsOnSale } from '../features/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
-import { ScrollRegion } from '../ui/layout';
+import { TextField } from '../ui/fields';
+import { formatNumber } from '../ui/format';
+import { ScrollRegion, StatusLine } from '../ui/layout';
 import { foldedRows, listedRows } from './folds';
 import { FoldRow, LogDetails, LogRow } from './LogRow';
-import { LogState } from './LogState';
-import { LogTools } from './LogTools';
 import { anchorFor, logWindow } from './logWindow';
 import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
@@ -125,16 +130,15 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
         onJump={jump}
       />
       {missed !== null && (
-        <p className="job" role="status" data-testid="slot-missed">
+        <StatusLine data-testid="slot-missed">
           <span>{messages.log.noSlot(missed, log.firstSlot, view.applied)}</span>
-        </p>
+        </StatusLine>
       )}
       {error !== null && (
-        <p className="job job-bad" role="alert">
-          <CircleAlert aria-hidden="true" />
+        <StatusLine tone="bad" icon={CircleAlert}>
           <ErrorText error={{ ...error, format: () => `${messages.log.failed}: ${error.format()}` }} />
           <Button onClick={pages.error === null ? filter.retry : pages.retry}>{messages.log.retry}</Button>
-        </p>
+        </StatusLine>
       )}
       <div className="log-table">
         {/* Each row has a complete label, so the column heads are only visual. */}
@@ -174,5 +178,80 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
       </div>
       {details !== null && <LogDetails entry={details} terms={terms} onPrint={onPrint} onClose={() => setDetails(null)} />}
     </div>
+  );
+}
+
+/** The state after the log: members, leader, last applied slot, tickets left. */
+function LogState({ view, fresh }: { view: KioskView; fresh: Freshness | null }) {
+  const members = view.kiosks.filter(isMember).map(({ id }) => id);
+  const onSale = eventsOnSale(view.events, siteTime());
+  return (
+    <section className="log-state" aria-label={messages.log.state}>
+      <span className="chip">{messages.log.members(members.join(' '))}</span>
+      <span className="chip">{messages.log.leader(view.leader)}</span>
+      <span className="chip">{messages.log.applied(view.applied)}</span>
+      {fresh !== null && (
+        <span className={`chip ${fresh.confirmed ? 'chip-member' : 'chip-low'}`}>
+          {fresh.confirmed ? messages.log.confirmed : messages.log.unconfirmed(fresh.ageSeconds)}
+        </span>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
+      <ul className="log-stock" aria-label={messages.events.title} tabIndex={0}>
+        {[...onSale, ...view.events.filter((event) => !onSale.includes(event))].map(({ id, name, remaining, capacity }) => (
+          <li key={id}>
+            <span>{name}</span> <strong>{messages.sell.left(formatNumber(remaining), formatNumber(capacity))}</strong>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface LogToolsProps {
+  readonly events: readonly EventState[];
+  readonly event: string | null;
+  readonly onEvent: (event: string | null) => void;
+  /** Null if it is already visible. */
+  readonly onNewest: (() => void) | null;
+  readonly onOldest: (() => void) | null;
+  readonly onJump: (slot: number) => void;
+}
+
+/** Filter by event, jump to either end or to a slot. */
+function LogTools({ events, event, onEvent, onNewest, onOldest, onJump }: LogToolsProps) {
+  const [target, setTarget] = useState('');
+  const slot = Number(target);
+  const valid = target !== '' && Number.isSafeInteger(slot) && slot >= 1;
+  const jump = (submit: FormEvent) => {
+    submit.preventDefault();
+    if (valid) onJump(slot);
+  };
+  return (
+    <form className="log-tools" onSubmit={jump}>
+      <Picker
+        label={messages.sales.event}
+        value={event ?? ALL}
+        all={messages.log.allEvents}
+        onChange={(id) => onEvent(id === ALL ? null : id)}
+        options={eventOptions(events)}
+      />
+      <Button icon={ArrowUpToLine} aria-label={messages.log.newest} disabled={onNewest === null} onClick={() => onNewest?.()}>
+        <span>{messages.log.newest}</span>
+      </Button>
+      <Button icon={ArrowDownToLine} aria-label={messages.log.oldest} disabled={onOldest === null} onClick={() => onOldest?.()}>
+        <span>{messages.log.oldest}</span>
+      </Button>
+      <TextField
+        label={messages.log.jump}
+        className="log-jump"
+        inputMode="numeric"
+        value={target}
+        aria-invalid={target !== '' && !valid}
+        onValue={(value) => setTarget(value.trim())}
+      />
+      <Button type="submit" disabled={!valid}>
+        {messages.log.go}
+      </Button>
+    </form>
   );
 }

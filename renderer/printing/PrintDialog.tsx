@@ -13,15 +13,15 @@ import {
 } from '../../shared/api/printing';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
-import { OpenButton } from '../features/OpenButton';
 import { mayHavePrinted, type PrintStage, printStage } from '../features/printStage';
+import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { SelectField, toOptions } from '../ui/fields';
-import { ScrollRegion } from '../ui/layout';
+import { ScrollRegion, StatusLine } from '../ui/layout';
 import { findJobError, findPrinterName, printerName } from './PrintJobRow';
 
 /** Stands for "PDF to a folder" in the list. No printer has an empty name. */
@@ -247,10 +247,9 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   const problem = error ?? (asking === undefined ? null : findJobError(asking, queue.printers));
   if (problem !== null) {
     return (
-      <p className="job job-bad" role="alert" data-testid="print-job" data-stage={stage}>
-        <CircleAlert aria-hidden="true" />
+      <StatusLine tone="bad" icon={CircleAlert} data-testid="print-job" data-stage={stage}>
         <ErrorText error={problem} />
-      </p>
+      </StatusLine>
     );
   }
   const [first] = jobs;
@@ -260,32 +259,29 @@ function JobLine({ jobs, stage, queue, error, onError }: JobLineProps) {
   if (stage === 'look') {
     const given = jobs.filter(needsClerk);
     return (
-      <p className="job job-waits" role="status" data-testid="print-job" data-stage={stage}>
-        <Eye aria-hidden="true" />
+      <StatusLine tone="waits" icon={Eye} data-testid="print-job" data-stage={stage}>
         <span>{first.kind === 'receipt' ? messages.print.receiptLook(printer) : messages.print.lookAtPaper(count(given), printer)}</span>
-      </p>
+      </StatusLine>
     );
   }
   if (stage === 'printed') {
     const text = first.file !== null ? messages.print.savedPdf : messages.print.sent(printer, count(jobs));
     return (
-      <p className="job job-good" role="status" data-testid="print-job" data-stage={stage}>
-        <CircleCheckBig aria-hidden="true" />
+      <StatusLine tone="good" icon={CircleCheckBig} data-testid="print-job" data-stage={stage}>
         <span>{first.kind === 'receipt' && first.file === null ? messages.print.receiptDone : text}</span>
         {first.file !== null && <OpenButton file={first.file} onError={onError} />}
-      </p>
+      </StatusLine>
     );
   }
   const waiting = jobs.map((job) => findJobError(job, queue.printers)).find((why) => why !== null);
   const done = count(jobs.filter(({ state }) => state === 'done'));
   return (
-    <p className={`job ${waiting === undefined ? '' : 'job-waits'}`} role="status" data-testid="print-job" data-stage={stage}>
-      <Hourglass aria-hidden="true" />
+    <StatusLine tone={waiting === undefined ? undefined : 'waits'} icon={Hourglass} data-testid="print-job" data-stage={stage}>
       {waiting === undefined ? (
         <span>{first.kind === 'receipt' ? messages.print.printing : messages.print.progress(done, count(jobs), printer)}</span>
       ) : (
         <ErrorText error={waiting} />
-      )}
-    </p>
+      )}{' '}
+    </StatusLine>
   );
 }

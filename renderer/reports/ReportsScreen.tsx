@@ -1,20 +1,18 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { ReportQuery } from '../../shared/api/reports';
+import type { Figures, ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { dateInput } from '../../shared/domain/day';
 import { siteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
-import { ALL, eventOptions, Picker } from '../features/Picker';
-import { createPeriod, DayField, PERIOD_KINDS, type Period, resolvePeriod } from '../features/period';
+import { ALL, createPeriod, DayField, eventOptions, PERIOD_KINDS, type Period, Picker, resolvePeriod } from '../features/filters';
 import { messages } from '../messages';
 import { ErrorLine } from '../ui/errors';
 import { Segmented, toOptions } from '../ui/fields';
 import { formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { HoursChart } from './HoursChart';
-import { ShareTable } from './ShareTable';
 
 const CLOCK_MS = 30_000;
 
@@ -134,4 +132,64 @@ function buildQuery(time: Period, event: string, timeZone: string): ReportQuery 
     ...resolvePeriod(time, siteTime(), timeZone),
     ...(event === ALL ? {} : { event }),
   };
+}
+
+interface Row extends Figures {
+  readonly key: string;
+  readonly name: string;
+  /** Tickets left, if this applies. */
+  readonly left?: number;
+}
+
+interface ShareTableProps {
+  readonly title: string;
+  readonly currency: string;
+  readonly rows: readonly Row[];
+  /** Title of the column for tickets left, if there is one. */
+  readonly left?: string;
+}
+
+/** A table with a bar in each row. */
+function ShareTable({ title, currency, rows, left }: ShareTableProps) {
+  const most = Math.max(1, ...rows.map(({ cents, backCents }) => cents - backCents));
+  const mostTickets = Math.max(1, ...rows.map(({ tickets, backTickets }) => tickets - backTickets));
+  const free = rows.every(({ cents }) => cents === 0);
+  return (
+    <section className="card share">
+      <table className="figures">
+        <caption>{title}</caption>
+        <thead>
+          <tr>
+            <th scope="col">
+              <span className="visually-hidden">{title}</span>
+            </th>
+            <th scope="col">{messages.reports.tickets}</th>
+            {left !== undefined && <th scope="col">{left}</th>}
+            <th scope="col">{messages.reports.revenue}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => {
+            const tickets = row.tickets - row.backTickets;
+            const cents = row.cents - row.backCents;
+            const share = free ? tickets / mostTickets : cents / most;
+            return (
+              <tr key={row.key}>
+                <th scope="row">
+                  <span className="share-name">{row.name}</span>
+                  <span className="share-bar" aria-hidden="true">
+                    <span style={{ width: `${Math.max(0, 100 * share)}%` }} />
+                  </span>
+                </th>
+                <td>{formatNumber(tickets)}</td>
+                {left !== undefined && <td>{formatNumber(row.left ?? 0)}</td>}
+                <td>{formatMoney(cents, currency)}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+      {rows.length === 0 && <p className="empty">{messages.reports.none}</p>}
+    </section>
+  );
 }

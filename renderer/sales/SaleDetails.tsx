@@ -2,12 +2,16 @@ import { Ban, Printer } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
+import { OfflineDialog } from '../features/OfflineDialog';
+import { isOffline } from '../features/offline';
 import { findName, lineText } from '../features/orderText';
+import { useAction } from '../features/useAction';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { CorrectPaymentDialog } from './CorrectPaymentDialog';
 
 interface SaleDetailsProps {
   readonly sale: SaleView;
@@ -103,5 +107,36 @@ function Fact({ label, wide = false, children }: { label: string; wide?: boolean
       <dt>{label}</dt>
       <dd>{children}</dd>
     </div>
+  );
+}
+
+interface CorrectPaymentDialogProps {
+  readonly sale: SaleView;
+  readonly view: KioskView;
+  readonly onClose: () => void;
+}
+
+/** Corrects how a sale was paid. */
+function CorrectPaymentDialog({ sale, view, onClose }: CorrectPaymentDialogProps) {
+  const { run, busy, error, dialog } = useAction(onClose);
+  const correct = async (kind: 'cash' | 'card') => {
+    if ((await run({ op: 'payment', sale: sale.sale, payment: { kind } }))?.ok) onClose();
+  };
+  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={messages.sales.correct} onClose={onClose} />;
+  return (
+    <Dialog title={messages.sales.correct} onClose={onClose}>
+      <p>{messages.sales.correctText}</p>
+      <ErrorLine error={error} />
+      <DialogActions>
+        {(['cash', 'card'] as const)
+          .filter((kind) => kind !== sale.payment.kind)
+          .map((kind) => (
+            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correct(kind)}>
+              {messages.payment.kinds[kind]}
+            </Button>
+          ))}
+      </DialogActions>
+      {dialog}
+    </Dialog>
   );
 }

@@ -7,11 +7,20 @@ import { siteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
 import { saleText, soldText } from '../features/orderText';
-import { ALL, eventOptions, Picker } from '../features/Picker';
-import { createPeriod, DayField, PERIOD_KINDS, type Period, type PeriodKind, resolvePeriod } from '../features/period';
+import {
+  ALL,
+  createPeriod,
+  DayField,
+  eventOptions,
+  PERIOD_KINDS,
+  type Period,
+  type PeriodKind,
+  Picker,
+  resolvePeriod,
+} from '../features/filters';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { type Option, toOptions } from '../ui/fields';
@@ -94,11 +103,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
               />
             </span>
           </label>
-          {filters !== NO_FILTERS && (
-            <button type="button" className="icon-button" aria-label={messages.sales.reset} onClick={() => setFilters(NO_FILTERS)}>
-              <X aria-hidden="true" />
-            </button>
-          )}
+          {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={() => setFilters(NO_FILTERS)} />}
         </div>
         <Picker
           label={messages.sales.period}

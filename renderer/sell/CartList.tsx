@@ -4,7 +4,7 @@ import type { EventState, Hold } from '../../shared/domain/events';
 import { lineText } from '../features/orderText';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { type Cart, findPrice, withLine } from './cart';
@@ -52,14 +52,12 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
                   {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>
               </button>
-              <button
-                type="button"
-                className="icon-button button-quiet"
-                aria-label={messages.cart.remove(lineText(n, name, category))}
+              <IconButton
+                icon={X}
+                kind="quiet"
+                label={messages.cart.remove(lineText(n, name, category))}
                 onClick={singleTap(() => onCart(withLine(cart, line, 0)))}
-              >
-                <X aria-hidden="true" />
-              </button>
+              />
             </li>
           );
         })}

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { inCoins } from '../../shared/domain/money';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
+import { Choice } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, likelyCash, type Tender } from './tender';
@@ -37,63 +38,46 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
     <div className="payment">
       <fieldset className="payment-kinds" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
-        <button
-          type="button"
-          className="choice payment-kind"
-          aria-pressed={tender.kind === 'cash'}
-          onClick={() => onTender({ kind: 'cash', given: null })}
-        >
+        <Choice className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>
           <Banknote aria-hidden="true" />
           {messages.payment.kinds.cash}
-        </button>
-        <button
-          type="button"
-          className="choice payment-kind"
-          aria-pressed={tender.kind === 'card'}
-          onClick={() => onTender({ kind: 'card', cash: 0 })}
-        >
+        </Choice>
+        <Choice className="payment-kind" on={tender.kind === 'card'} onClick={() => onTender({ kind: 'card', cash: 0 })}>
           <CreditCard aria-hidden="true" />
           {messages.payment.kinds.card}
-        </button>
+        </Choice>
       </fieldset>
       {tender.kind === 'cash' && (
         <fieldset className="payment-notes" data-room={room} disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.given}</legend>
-          <button type="button" className="choice" aria-pressed={given === null} onClick={() => onTender({ kind: 'cash', given: null })}>
+          <Choice on={given === null} onClick={() => onTender({ kind: 'cash', given: null })}>
             {messages.payment.exact}
-          </button>
+          </Choice>
           {notes.map((note, index) => (
-            <button
+            <Choice
               key={note}
-              type="button"
-              className={`choice payment-note-${index + 1}`}
-              aria-pressed={given === note}
+              className={`payment-note-${index + 1}`}
+              on={given === note}
               aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
               onClick={() => onTender({ kind: 'cash', given: note })}
             >
               {formatNarrowMoney(note, currency, true)}
-            </button>
+            </Choice>
           ))}
-          <button
-            type="button"
-            className="choice payment-other"
-            aria-pressed={other}
-            aria-label={messages.payment.other}
-            onClick={() => setTyping(true)}
-          >
+          <Choice className="payment-other" on={other} aria-label={messages.payment.other} onClick={() => setTyping(true)}>
             {other ? formatNarrowMoney(given, currency, true) : <Keyboard aria-hidden="true" />}
-          </button>
+          </Choice>
         </fieldset>
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
           <legend className="visually-hidden">{messages.payment.partInCash}</legend>
-          <button type="button" className="choice" aria-pressed={part === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
+          <Choice on={part === 0} onClick={() => onTender({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
-          </button>
-          <button type="button" className="choice" aria-pressed={part > 0} onClick={() => setTyping(true)}>
+          </Choice>
+          <Choice on={part > 0} onClick={() => setTyping(true)}>
             {part > 0 ? messages.payment.inCash(formatMoney(part, currency)) : messages.payment.partInCash}
-          </button>
+          </Choice>
         </fieldset>
       )}
       {typing && (

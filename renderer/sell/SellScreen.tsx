@@ -9,6 +9,7 @@ import { withHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { NO_TYPING, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
+import { Choice } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatMoney, formatNarrowMoney, formatNumber } from '../ui/format';
 import { CartList } from './CartList';
@@ -154,11 +155,9 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         <fieldset className="categories" data-long={event !== null && isLong(event, currency)}>
           <legend className="label">{messages.sell.price}</legend>
           {event?.categories.map((other) => (
-            <button
+            <Choice
               key={other.id}
-              type="button"
-              className="choice"
-              aria-pressed={other.id === category?.id}
+              on={other.id === category?.id}
               disabled={other.left === 0}
               onClick={() => order.chooseCategory(other.id)}
             >
@@ -167,7 +166,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
                 {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
-            </button>
+            </Choice>
           ))}
         </fieldset>
         <QuantityPad {...order} event={event} />

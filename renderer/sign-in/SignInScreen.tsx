@@ -11,6 +11,7 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import type { DisplayError } from '../ui/errors';
 import { ErrorLine, ErrorText } from '../ui/errors';
+import { StatusLine } from '../ui/layout';
 import { ExitButton } from './ExitButton';
 
 const MS_PER_SECOND = 1_000;
@@ -106,10 +107,9 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   }, [failure]);
   if (failure === null) return null;
   return (
-    <p className="job job-bad" role="alert" data-testid="sign-in-failure">
-      <CircleAlert aria-hidden="true" />
+    <StatusLine tone="bad" icon={CircleAlert} data-testid="sign-in-failure">
       <ErrorText error={signInError(failure, left)} />
-    </p>
+    </StatusLine>
   );
 }
 

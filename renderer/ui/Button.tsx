@@ -16,3 +16,17 @@ export function Button({ kind, icon: Icon, className, children, ...props }: Butt
     </button>
   );
 }
+
+/** A button that shows only an icon. Screen readers read its label. */
+export function IconButton({ icon: Icon, label, kind, ...props }: Omit<ButtonProps, 'icon'> & { icon: LucideIcon; label: string }) {
+  return (
+    <button type="button" className={kind ? `icon-button button-${kind}` : 'icon-button'} aria-label={label} {...props}>
+      <Icon aria-hidden="true" />
+    </button>
+  );
+}
+
+/** A large button that stays highlighted while it is selected. */
+export function Choice({ on, className = '', ...props }: ComponentProps<'button'> & { on: boolean }) {
+  return <button type="button" className={`choice ${className}`} aria-pressed={on} {...props} />;
+}

@@ -1,3 +1,4 @@
+import type { LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 
 /** The title of a screen, with its buttons on the right. */
@@ -24,4 +25,19 @@ export function EmptyState({ title, hint }: { title: string; hint: string }) {
 export function ScrollRegion(props: ComponentProps<'section'>) {
   // biome-ignore lint/a11y/noNoninteractiveTabindex: see above
   return <section tabIndex={0} {...props} />;
+}
+
+interface StatusLineProps extends ComponentProps<'div'> {
+  readonly tone?: 'good' | 'bad' | 'waits' | undefined;
+  readonly icon?: LucideIcon;
+}
+
+/** The progress or outcome of an action. Screen readers announce it, and interrupt for a bad one. */
+export function StatusLine({ tone, icon: Icon, children, ...props }: StatusLineProps) {
+  return (
+    <div className={tone ? `job job-${tone}` : 'job'} role={tone === 'bad' ? 'alert' : 'status'} {...props}>
+      {Icon && <Icon aria-hidden="true" />}
+      {children}
+    </div>
+  );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { dayRange } from '../../shared/domain/day';
-import { createPeriod, resolvePeriod } from './period';
+import { createPeriod, resolvePeriod } from './filters';
 
 const ZONE = 'America/Los_Angeles';
 const NOW = Date.parse('2026-11-29T03:30:00Z');
