@@ -25,7 +25,7 @@ export function Assistant() {
   const step = opened !== null ? 'options' : file !== null ? 'code' : 'file';
   const at = STEPS.indexOf(step) + 1;
   return (
-    <main className="assistant">
+    <main className="assistant flex-column">
       <header className="assistant-head">
         <h1>{messages.assistant.title}</h1>
         <Segmented
@@ -146,7 +146,7 @@ function FileStep({ state, onFile }: FileStepProps) {
       )}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the button inside */}
       <div
-        className="assistant-drop"
+        className="assistant-drop flex-row"
         data-over={over}
         data-testid="drop"
         onDragOver={(event) => {
@@ -223,7 +223,7 @@ function OptionsStep({ opened, printers, onBack }: OptionsStepProps) {
         </select>
       </label>
       {printer !== FOLDER && (
-        <div className="assistant-test">
+        <div className="assistant-test flex-row">
           <Button disabled={test.isPending} onClick={() => test.mutate(printer)}>
             {test.isPending ? messages.assistant.printing : messages.assistant.testPrint}
           </Button>

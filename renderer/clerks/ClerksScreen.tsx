@@ -31,7 +31,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
         {view.session.clerks.map((clerk) => (
           <li
             key={clerk.id}
-            className={`card clerk-card ${clerk.active ? '' : 'card-quiet'}`}
+            className={`card clerk-card flex-row ${clerk.active ? '' : 'card-quiet'}`}
             data-testid={`clerk-${clerk.id}`}
             data-active={clerk.active}
           >

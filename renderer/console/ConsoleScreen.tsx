@@ -54,7 +54,7 @@ export function ConsoleScreen({ log: { entries, run }, view }: { log: ConsoleLog
   };
 
   return (
-    <div className="console">
+    <div className="console flex-column">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
       <div ref={output} className="console-output" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}

@@ -91,7 +91,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
           />
         </div>
         {event !== null && event.sold > 0 && <p className="hint">{messages.events.soldHint(event.sold)}</p>}
-        <fieldset className="category-rows">
+        <fieldset className="category-rows flex-column">
           <legend className="label">{messages.events.categories(currency)}</legend>
           {form.categories.map((category, index) => (
             <div key={category.key} className="category-row">
@@ -106,7 +106,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
               />
               <input
                 aria-label={messages.events.categoryPrice(index + 1)}
-                className="category-price"
+                className="category-price numeric"
                 placeholder={messages.sell.price}
                 inputMode="decimal"
                 autoComplete="off"
@@ -116,7 +116,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
               <input
                 aria-label={messages.events.categoryQuota(index + 1)}
                 placeholder={messages.events.quotaHint}
-                className="category-price"
+                className="category-price numeric"
                 inputMode="numeric"
                 autoComplete="off"
                 value={category.quota}

@@ -121,15 +121,19 @@ interface EventCardProps {
 function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: EventCardProps) {
   const stock = stockLevel(event);
   return (
-    <li className={`card event-card ${stock === 'closed' ? 'card-quiet' : ''}`} data-testid={`event-${event.id}`} data-open={event.open}>
+    <li
+      className={`card event-card flex-column ${stock === 'closed' ? 'card-quiet' : ''}`}
+      data-testid={`event-${event.id}`}
+      data-open={event.open}
+    >
       <header>
         <h3>{event.name}</h3>
         <span className={`chip ${stock === 'closed' ? 'chip-closed' : stock === 'plenty' ? 'chip-member' : 'chip-low'}`}>
           {stock === 'plenty' || stock === 'closed' ? messages.events.phases[phase] : messages.events.stocks[stock]}
         </span>
       </header>
-      <p className="event-card-when">{event.starts === undefined ? messages.sell.open : formatFullDate(event.starts, site.timeZone)}</p>
-      <p className="event-card-count">
+      <p className="hint">{event.starts === undefined ? messages.sell.open : formatFullDate(event.starts, site.timeZone)}</p>
+      <p className="event-card-count numeric">
         <strong>{messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}</strong>
         <span>{messages.events.left(formatNumber(event.remaining))}</span>
         {event.holds !== undefined && <span>{messages.holds.count(formatNumber(heldIn(event)))}</span>}

@@ -107,9 +107,9 @@ function SignedOut({ view }: { view: KioskView }) {
   const [messagesOpen, setMessagesOpen] = useState(false);
   const notices = stateNotices(view, useFreshness(isDisconnected(view)), null);
   return (
-    <div className="stage">
+    <div className="stage flex-column">
       <Header view={view} left={localTicketsLeft(view)} notices={notices} onOpenMessages={() => setMessagesOpen(true)} />
-      <main className="screen">
+      <main className="screen flex-column">
         <SignInScreen view={view} />
       </main>
       {messagesOpen && (
@@ -207,9 +207,9 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
   return (
     <>
       <Rail kiosk={view.kiosk.id} screens={screens} screen={screen} onScreen={setScreen}>
-        <ExitButton view={view} className="tab" />
+        <ExitButton view={view} className="tab flex-column" />
       </Rail>
-      <div className="stage">
+      <div className="stage flex-column">
         <Header
           view={view}
           left={order.event?.open ? order.event.remaining : 0}
@@ -218,7 +218,7 @@ function Counter({ view, wanted, news, reports, setScreen, onSetUp }: CounterPro
           onSetUp={onSetUp}
           onShift={() => setScreen('shift')}
         />
-        <main className="screen">
+        <main className="screen flex-column">
           {screen !== undefined ? (
             <Suspense>
               {screen === 'sell' ? (

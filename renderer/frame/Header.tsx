@@ -1,25 +1,10 @@
-import {
-  Banknote,
-  CircleCheck,
-  CircleSlash,
-  Hourglass,
-  Lock,
-  LogOut,
-  type LucideIcon,
-  OctagonAlert,
-  PlugZap,
-  Settings2,
-  Unplug,
-  UserRound,
-  UserRoundPlus,
-} from 'lucide-react';
+import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Settings2, Unplug, UserRound, UserRoundPlus } from 'lucide-react';
 import { useState } from 'react';
 import { allows } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
-import { notify } from '../api/call';
 import { useNow } from '../api/clock';
 import { useSettings } from '../api/useSettings';
 import { AgreementDots } from '../features/AgreementDots';
@@ -27,12 +12,12 @@ import { isOffline } from '../features/offline';
 import { messages, useLanguage } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 import { Button, IconButton } from '../ui/Button';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Dialog } from '../ui/Dialog';
 import { Segmented, toOptions } from '../ui/fields';
 import { formatTime } from '../ui/format';
+import { ClerkMenu } from './ClerkMenu';
 import { NoticeLines } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
-import { screensFor } from './screens';
 
 /** Interval for updating the minutes. */
 const CLOCK_MS = 5_000;
@@ -54,13 +39,13 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
   const close = () => setOpen(null);
   const inside = state === 'signed_in' && clerk !== null;
   return (
-    <header className="header">
+    <header className="header flex-row">
       <div className="identity">
-        <h1 className="identity-name">
+        <h1 className="identity-name truncate">
           <span className="visually-hidden">{messages.common.kiosk(view.kiosk.id)}, </span>
           {view.kiosk.name}
         </h1>
-        <p className="identity-place">{view.site.place || view.site.id}</p>
+        <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
       <NoticeLines notices={notices} onOpenMessages={onOpenMessages} />
       <MajorityBar view={view} left={left} />
@@ -68,19 +53,24 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
       {hasNoClerks(view) && (
         <button
           type="button"
-          className="clerk-chip"
+          className="clerk-chip flex-row"
           aria-label={messages.setUp.open}
           disabled={view.connection !== 'selling'}
           onClick={onSetUp}
         >
           <UserRoundPlus aria-hidden="true" />
-          <strong className="clerk-chip-text">{messages.setUp.open}</strong>
+          <strong className="clerk-chip-text flex-column">{messages.setUp.open}</strong>
         </button>
       )}
       {inside ? (
-        <button type="button" className="clerk-chip" aria-label={messages.clerkMenu.open(clerk.name)} onClick={() => setOpen('clerk')}>
+        <button
+          type="button"
+          className="clerk-chip flex-row"
+          aria-label={messages.clerkMenu.open(clerk.name)}
+          onClick={() => setOpen('clerk')}
+        >
           <UserRound aria-hidden="true" />
-          <span className="clerk-chip-text">
+          <span className="clerk-chip-text flex-column">
             <strong>{clerk.name}</strong>
             <span>{shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(shift.shift)}</span>
           </span>
@@ -99,50 +89,9 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
 function Clock({ timeZone }: { timeZone: string }) {
   const now = new Date(useNow(CLOCK_MS));
   return (
-    <time className="clock" dateTime={now.toISOString()}>
+    <time className="clock numeric" dateTime={now.toISOString()}>
       {formatTime(now, timeZone)}
     </time>
-  );
-}
-
-interface ClerkMenuProps {
-  readonly view: KioskView;
-  readonly onShift: () => void;
-  readonly onSettings: () => void;
-  readonly onClose: () => void;
-}
-
-/** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
-function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
-  const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
-    <button
-      type="button"
-      className="menu-item"
-      onClick={() => {
-        onClose();
-        onSelect();
-      }}
-    >
-      <Icon aria-hidden="true" />
-      <span className="row-text">
-        <strong>{title}</strong>
-        {hint !== null && <span>{hint}</span>}
-      </span>
-    </button>
-  );
-  const texts = messages.clerkMenu;
-  const signedIn = session.state === 'signed_in';
-  const shift = session.shift === null ? texts.noShift : texts.shift(session.shift.shift);
-  return (
-    <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
-      <div className="menu">
-        {screensFor(session).includes('shift') && item(Banknote, messages.shift.title, shift, onShift)}
-        {signedIn && item(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
-        {signedIn && item(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
-        {item(Settings2, messages.settings.title, null, onSettings)}
-      </div>
-      <DialogActions close={messages.common.close} />
-    </Dialog>
   );
 }
 
@@ -161,14 +110,14 @@ function MajorityBar({ view, left }: { view: KioskView; left: number }) {
   const status = sellingStatus(view);
   const Icon = ICONS[status];
   return (
-    <div className={`majority majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
+    <div className={`majority flex-row majority-${status}`} role="status" data-testid="majority-bar" data-connection={view.connection}>
       <Icon aria-hidden="true" className="majority-icon" />
       <div>
-        <strong className="majority-title">
+        <strong className="majority-title flex-row">
           {status === 'offline' ? messages.reserve.cutOff(left) : messages.majority[status]}
           {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
         </strong>
-        <span className="majority-detail">{detailText(view)}</span>
+        <span className="majority-detail numeric">{detailText(view)}</span>
       </div>
     </div>
   );

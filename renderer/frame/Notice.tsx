@@ -19,7 +19,7 @@ interface NoticeProps {
 export function Notice({ kind, title, text = null, children }: NoticeProps) {
   const Icon = ICONS[kind];
   return (
-    <main className={`notice notice-${kind}`}>
+    <main className={`notice flex-column notice-${kind}`}>
       <Icon aria-hidden="true" className="notice-icon" />
       <div role={kind === 'problem' ? 'alert' : 'status'}>
         <h1>{title}</h1>

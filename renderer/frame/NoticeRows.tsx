@@ -9,7 +9,7 @@ const ICONS = { problem: OctagonAlert, waiting: Hourglass, note: Bell } as const
 /** Shows as many notices as fit in the header. Its size is fixed, so nothing on the screen moves when a notice appears or disappears. */
 export function NoticeLines({ notices, onOpenMessages }: { notices: readonly NoticeItem[]; onOpenMessages: () => void }) {
   return (
-    <section className={`notices notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
+    <section className={`notices flex-row notices-${notices[0]?.kind ?? 'none'}`} aria-label={messages.openSales.title}>
       <ul>
         {notices.map((notice) => {
           const Icon = ICONS[notice.kind];

@@ -50,17 +50,17 @@ export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) 
     tabs.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [screen]);
   return (
-    <div className="rail">
+    <div className="rail flex-column">
       {/* The kiosk's number, styled like a player's shirt number. */}
-      <span className="rail-number" aria-hidden="true">
+      <span className="rail-number numeric" aria-hidden="true">
         {kiosk}
       </span>
-      <nav ref={tabs} className="tabs" aria-label={messages.nav.label}>
+      <nav ref={tabs} className="tabs flex-column scroll" aria-label={messages.nav.label}>
         {screens.map((name) => (
           <button
             key={name}
             type="button"
-            className="tab"
+            className="tab flex-column"
             aria-current={name === screen ? 'page' : undefined}
             onClick={() => onScreen(name)}
           >

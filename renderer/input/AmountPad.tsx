@@ -78,10 +78,10 @@ export function AmountPad({ label, cents, currency, onCents }: AmountPadProps) {
     if (cents > 0) key.currentTarget.closest('form')?.requestSubmit();
   };
   return (
-    <div className="amount">
+    <div className="amount flex-column">
       <div className="field" ref={field}>
         <span>{label}</span>
-        <NumberField label={label} value={cents} text={text} className="amount-value" onValue={onCents} onKey={onKey}>
+        <NumberField label={label} value={cents} text={text} className="amount-value flex-row numeric" onValue={onCents} onKey={onKey}>
           {text}
         </NumberField>
       </div>

@@ -29,7 +29,7 @@ export function PinField({ label, pin, onPin, disabled = false, keypad = true, o
   }, [focused, disabled]);
   const take = (typed: string) => onPin(typed.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
   return (
-    <div className="pin">
+    <div className="pin flex-column">
       <label className="field">
         <span>{label}</span>
         <input

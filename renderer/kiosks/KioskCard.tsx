@@ -31,7 +31,7 @@ export function KioskCard(props: KioskCardProps) {
       <strong className="kiosk-card-id" aria-hidden="true" data-lit={!outside && isOnline(kiosk)}>
         {kiosk.id}
       </strong>
-      <div className="kiosk-card-head">
+      <div className="kiosk-card-head flex-row">
         <h3>
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
           {kiosk.name}
@@ -103,7 +103,7 @@ function Facts({ kiosk }: { kiosk: KioskOnScreen }) {
   const Link = online ? Link2 : Link2Off;
   const heard = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
   return (
-    <ul className="kiosk-card-facts">
+    <ul className="kiosk-card-facts note">
       {kiosk.self ? (
         <li>{messages.kiosks.self}</li>
       ) : (

@@ -33,7 +33,7 @@ export function KiosksScreen({ view, change, news }: KiosksScreenProps) {
   const blocked = findBlockedReason(view, change);
   return (
     <div className="page kiosks">
-      <div className="kiosks-head">
+      <div className="kiosks-head flex-row">
         <h2>{messages.kiosks.title}</h2>
         {view.generation > 1 && <span className="chip">{messages.kiosks.generation(view.generation)}</span>}
         {blocked !== null && (
@@ -136,7 +136,7 @@ function MembershipHistory({ view }: { view: KioskView }) {
       {isPending && <p className="empty">{messages.common.wait}</p>}
       <ol>
         {changes?.map((change) => (
-          <li key={change.slot} className="history-row">
+          <li key={change.slot} className="history-row flex-column">
             <strong>{describeChange(change)}</strong>
             <span>{messages.log.members(change.members.join(' '))}</span>
             <span className="quiet">
@@ -173,7 +173,7 @@ function ReserveList({ view }: { view: KioskView }) {
       <h3>{messages.reserve.title}</h3>
       <ul>
         {reserves.map(({ id, kiosk, since, state, items }) => (
-          <li key={id} className="history-row">
+          <li key={id} className="history-row flex-column">
             <span>
               <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
               {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}

@@ -26,9 +26,9 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
   const [first, ...more] = entry?.commands ?? [];
   return (
     <>
-      <span className="log-slot">{slot}</span>
-      <span className="log-ballot">{entry?.ballot ?? messages.log.loading}</span>
-      <span className="log-kiosk">
+      <span className="log-slot numeric">{slot}</span>
+      <span className="log-ballot hint">{entry?.ballot ?? messages.log.loading}</span>
+      <span className="log-kiosk flex-column">
         {first !== undefined && (
           <>
             <span>{messages.common.kiosk(first.kiosk)}</span>
@@ -36,7 +36,7 @@ export function LogRow({ slot, entry, terms, onPrint, onDetails }: LogRowProps) 
           </>
         )}
       </span>
-      <span className="log-text">
+      <span className="log-text flex-column">
         {entry === null ? messages.log.loading : <EntryText entry={entry} terms={terms} />}
         {first !== undefined && (
           <span className="quiet request" title={first.requestId}>
@@ -142,11 +142,11 @@ interface LogDetailsProps {
 export function LogDetails({ entry, terms, onPrint, onClose }: LogDetailsProps) {
   return (
     <Dialog title={messages.log.detailsTitle(entry.slot)} onClose={onClose}>
-      <ol className="details">
+      <ol className="details scroll">
         {entry.commands.map((command, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and may hold one request twice
-          <li key={index} className="details-row">
-            <span className="log-text">
+          <li key={index} className="details-row flex-row">
+            <span className="log-text flex-column">
               <CommandText command={command} terms={terms} />
               <span className="quiet request">
                 {messages.common.kiosk(command.kiosk)} · {formatTimestamp(command.at, terms.timeZone)} · {command.requestId} ·{' '}

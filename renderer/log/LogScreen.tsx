@@ -6,8 +6,8 @@ import type { KioskView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
 import { siteTime } from '../api/clock';
-import { isMember } from '../features/members';
 import { ALL, eventOptions, Picker } from '../features/filters';
+import { isMember } from '../features/members';
 import { eventsOnSale } from '../features/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -142,12 +142,12 @@ export function LogScreen({ view, fresh, onPrint }: LogScreenProps) {
       )}
       <div className="log-table">
         {/* Each row has a complete label, so the column heads are only visual. */}
-        <div className="log-head" aria-hidden="true">
+        <div className="log-head note" aria-hidden="true">
           {COLUMNS.map((column) => (
             <span key={column}>{messages.log.columns[column]}</span>
           ))}
         </div>
-        <ScrollRegion ref={list} className="log-list" aria-label={messages.log.title}>
+        <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: rows.getTotalSize() }}>
             {items.map((item) => {
               const { from, to: slot } = listed.slotsAt(item.index);

@@ -41,7 +41,7 @@ export function OpenSalesDialog({ open, view, onPrint, onClose, children }: Open
   }, []);
   return (
     <Dialog title={messages.openSales.title} onClose={onClose}>
-      <ScrollRegion className="open-list" aria-label={messages.openSales.title}>
+      <ScrollRegion className="open-list flex-column scroll" aria-label={messages.openSales.title}>
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>

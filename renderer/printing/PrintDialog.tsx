@@ -109,7 +109,9 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
 
   return (
     <Dialog className="print-dialog" title={messages.print.title} finished={closes} onClose={onClose}>
-      <p className="dialog-sub">{tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refunded)}</p>
+      <p className="dialog-sub numeric">
+        {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refunded)}
+      </p>
       <CopyWarning tickets={chosen} quiet={closes || stage === 'look'} />
       <Previews
         tickets={tickets}

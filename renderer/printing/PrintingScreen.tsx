@@ -35,7 +35,7 @@ export function PrintingScreen({ view, queue, unprinted, elsewhere, onPrint }: P
     </>
   );
   return (
-    <div className="printing-screen">
+    <div className="printing-screen flex-column">
       <h2>{messages.nav.printing}</h2>
       {asks.length > 0 && <Part title={messages.print.asks}>{rows(asks, queue.needClerk)}</Part>}
       <Printers queue={queue} />

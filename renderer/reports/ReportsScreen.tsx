@@ -120,7 +120,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
 
 function Tile({ label, value }: { label: string; value: string }) {
   return (
-    <li className="card tile">
+    <li className="card tile flex-column">
       <span className="label">{label}</span>
       <strong>{value}</strong>
     </li>
@@ -156,7 +156,7 @@ function ShareTable({ title, currency, rows, left }: ShareTableProps) {
   const free = rows.every(({ cents }) => cents === 0);
   return (
     <section className="card share">
-      <table className="figures">
+      <table className="figures numeric">
         <caption>{title}</caption>
         <thead>
           <tr>

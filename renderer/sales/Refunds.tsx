@@ -21,7 +21,7 @@ export function Refunds({ view }: { view: KioskView }) {
   if (due === null || (due.sales === 0 && !listed)) return null;
   const text = due.sales === 0 ? messages.refunds.none : messages.refunds.left(due.sales, due.tickets, formatMoney(due.total, currency));
   return (
-    <section className="refunds-line" aria-label={messages.refunds.title} data-testid="refunds">
+    <section className="refunds-line flex-row" aria-label={messages.refunds.title} data-testid="refunds">
       <CalendarX aria-hidden="true" />
       <strong>{text}</strong>
       <Button onClick={() => setListed(true)}>{messages.common.refund}</Button>
@@ -43,7 +43,7 @@ function RefundList({ due, view }: { due: RefundsResponse; view: KioskView }) {
   const sale = useSaleView(chosen?.sale ?? null);
   return (
     <>
-      <ScrollRegion className="open-list" aria-label={messages.refunds.title}>
+      <ScrollRegion className="open-list flex-column scroll" aria-label={messages.refunds.title}>
         <ul>
           {due.due.map((one) => (
             <li key={`${one.sale} ${one.event}`} className="open-row" data-testid="due-refund">

@@ -27,14 +27,14 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
   const name = (id: string) => findName(view.session.clerks, id);
   const { payment, reversals } = sale;
   return (
-    <article className="details-card" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
-      <header className="details-head">
+    <article className="details-card flex-column" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
+      <header className="details-head flex-row">
         <h3>
           {messages.result.sale(sale.sale)} · {formatMoney(sale.total, currency)}
         </h3>
         <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
       </header>
-      <ul className="details-items">
+      <ul className="details-items flex-column">
         {sale.items.map((item) => {
           const copies = Math.max(...item.printed);
           return (
@@ -47,7 +47,7 @@ export function SaleDetails({ sale, view, onPrint }: SaleDetailsProps) {
                   return some.length === 0 ? '' : ` · ${messages.result.numbers(ticketRanges(some))} ${messages.sales.states[state]}`;
                 })}
               </span>
-              <strong className="details-amount">{formatMoney(item.price * item.tickets.length, currency)}</strong>
+              <strong className="details-amount numeric">{formatMoney(item.price * item.tickets.length, currency)}</strong>
             </li>
           );
         })}

@@ -6,7 +6,6 @@ import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { siteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
-import { saleText, soldText } from '../features/orderText';
 import {
   ALL,
   createPeriod,
@@ -18,6 +17,7 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
+import { saleText, soldText } from '../features/orderText';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -134,7 +134,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
       <Refunds view={view} />
       <ErrorLine error={search.error} />
       <div className="sales-columns">
-        <ScrollRegion className="sales-list" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.keepRows}>
+        <ScrollRegion className="sales-list scroll" aria-label={messages.nav.sales} data-testid="sales" onScroll={search.keepRows}>
           {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
           {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
           <ul>
@@ -154,7 +154,7 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             </Button>
           )}
         </ScrollRegion>
-        <section className="card sales-details" aria-label={messages.sales.details}>
+        <section className="card sales-details scroll" aria-label={messages.sales.details}>
           {shown === null ? (
             <div className="empty">
               <p>{messages.sales.choose}</p>
@@ -194,18 +194,18 @@ function SaleRow({ sale, view, chosen, onChoose }: SaleRowProps) {
   const gone = sale.items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   return (
     <li>
-      <button type="button" className={`row-button row-${sale.status}`} aria-pressed={chosen} onClick={onChoose}>
+      <button type="button" className={`row-button flex-row row-${sale.status}`} aria-pressed={chosen} onClick={onChoose}>
         <span className="row-text">
-          <strong className="row-what">{soldText(sale.items)}</strong>
+          <strong className="clamp">{soldText(sale.items)}</strong>
           <span>
             {saleText(sale.sale, sale.items, tickets)} · {formatTimestamp(sale.at, view.site.timeZone)}
           </span>
           {sale.unreported && <span className="row-unreported">{messages.reserve.unreported}</span>}
         </span>
-        <span className="row-amount">
+        <span className="row-amount flex-column numeric">
           <span>{formatMoney(sale.total, view.site.currency)}</span>
           {sale.status === 'live' ? (
-            <span className="row-kind">
+            <span className="row-kind note">
               {messages.payment.kinds[sale.payment.kind]}
               {gone > 0 && ` · ${messages.sales.partly(gone)}`}
             </span>

@@ -32,7 +32,7 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
   return (
     <section className="cart" aria-label={messages.cart.title} data-testid="cart">
       {hold !== null && <h2 className="label">{messages.holds.cart(hold.for)}</h2>}
-      <ul className="cart-lines" ref={list}>
+      <ul className="cart-lines flex-column" ref={list}>
         {cart.map((line) => {
           const { event: eventId, category: categoryId, n, price: quoted } = line;
           const event = events.find(({ id }) => id === eventId);
@@ -42,12 +42,12 @@ export function CartList({ cart, hold, events, currency, chosen, onChoose, onCar
           const isChosen = chosen.event === eventId && chosen.category === categoryId;
           return (
             <li key={`${eventId}/${categoryId}`} className="cart-line" data-chosen={isChosen}>
-              <button type="button" className="cart-text" aria-pressed={isChosen} onClick={() => onChoose(eventId, categoryId)}>
-                <span className="cart-what">
+              <button type="button" className="cart-text flex-row" aria-pressed={isChosen} onClick={() => onChoose(eventId, categoryId)}>
+                <span className="cart-what flex-column">
                   <strong>{messages.sell.order(n, category)}</strong>
-                  <span className="cart-event">{name}</span>
+                  <span className="truncate note">{name}</span>
                 </span>
-                <span className="cart-price">
+                <span className="cart-price numeric">
                   {price !== null && price !== quoted && <del>{formatMoney(quoted * n, currency)}</del>}{' '}
                   {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
                 </span>

@@ -28,9 +28,9 @@ export function EventTile({ event, timeZone, offline, away, selected, onSelect }
         timeZone={timeZone}
         now={phase === 'doors_open' || phase === 'started' ? messages.events.phases[phase] : null}
       />
-      <span className="event-body">
-        <span className="event-name">{event.name}</span>
-        <span className="event-stock">
+      <span className="event-body flex-column">
+        <span className="event-name clamp">{event.name}</span>
+        <span className="event-stock flex-row numeric">
           {(stock === 'sold_out' || stock === 'closed') && <CircleSlash aria-hidden="true" />}
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
           {stockText(event, stock, offline)}
@@ -46,7 +46,7 @@ export function EventTile({ event, timeZone, offline, away, selected, onSelect }
 function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone: string; now: string | null }) {
   if (starts === undefined) {
     return (
-      <span className="event-stub">
+      <span className="event-stub flex-column">
         <CalendarDays aria-hidden="true" />
         <span className="event-when">{messages.sell.open}</span>
       </span>
@@ -54,12 +54,12 @@ function Stub({ starts, timeZone, now }: { starts: string | undefined; timeZone:
   }
   const { month, day, when } = formatEventDate(starts, timeZone, new Date(siteTime()));
   return (
-    <span className="event-stub">
+    <span className="event-stub flex-column">
       <span className="visually-hidden">{formatFullDate(starts, timeZone)}</span>
-      <span className="event-month" aria-hidden="true">
+      <span className="event-month note" aria-hidden="true">
         {month}
       </span>
-      <span className="event-day" aria-hidden="true">
+      <span className="event-day numeric" aria-hidden="true">
         {day}
       </span>
       <span className="event-when" aria-hidden={now === null}>

@@ -35,7 +35,7 @@ export function PaymentPanel({ tender, total, due, currency, onTender }: Payment
   const part = cashPart(tender, total);
   const other = given !== null && !notes.includes(given);
   return (
-    <div className="payment">
+    <div className="payment flex-column">
       <fieldset className="payment-kinds" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
         <Choice className="payment-kind" on={tender.kind === 'cash'} onClick={() => onTender({ kind: 'cash', given: null })}>

@@ -14,8 +14,8 @@ export function QuantityPad({ event, category, quantity, setQuantity }: OrderEdi
     <section className="quantity" aria-label={messages.sell.quantity}>
       <div className="quantity-head">
         <h2 className="label">{messages.sell.quantity}</h2>
-        <span className="quantity-range">{most > 0 && messages.sell.range(most)}</span>
-        <output className="quantity-value" data-testid="quantity" data-none={quantity.value === 0}>
+        <span className="note">{most > 0 && messages.sell.range(most)}</span>
+        <output className="quantity-value numeric" data-testid="quantity" data-none={quantity.value === 0}>
           {quantity.value}
         </output>
       </div>

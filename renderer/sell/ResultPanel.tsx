@@ -120,15 +120,15 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
         <>
           <Head icon={CircleCheckBig} title={messages.result.sold} />
           {change > 0 && <Cash label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
-          <ScrollRegion className="result-details">
-            <p className="result-total">
+          <ScrollRegion className="result-details flex-column">
+            <p className="result-total numeric">
               {formatMoney(sold.total, currency)} <span className="result-kind">{messages.payment.kinds[kind]}</span>
             </p>
             {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
             {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
             {sold.items.length === 1 ? (
               <>
-                <p className="result-tickets">{formatTickets(sold.tickets)}</p>
+                <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
                 <p>{orderText(sold.items, view.events)}</p>
               </>
             ) : (
@@ -141,7 +141,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
               </ul>
             )}
           </ScrollRegion>
-          <p className="result-agreed" data-unreported={sold.unreported}>
+          <p className="result-agreed flex-row" data-unreported={sold.unreported}>
             <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
             {sold.unreported ? messages.reserve.savedHere : messages.result.savedOn}
             {!sold.unreported && <AgreementDots kiosks={view.kiosks} slot={sold.slot} agreed={props.agreed} />}
@@ -204,7 +204,7 @@ function formatTickets(tickets: readonly number[]): string {
 
 function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) {
   return (
-    <h2 className="result-head">
+    <h2 className="result-head flex-row">
       <Icon aria-hidden="true" className="result-icon" />
       {title}
     </h2>
@@ -214,7 +214,7 @@ function Head({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) 
 /** An amount of cash to hand to the customer. */
 function Cash({ label, amount }: { label: string; amount: string }) {
   return (
-    <p className="result-change" data-testid="change-due" data-long={amount.length > AMOUNT_LETTERS}>
+    <p className="result-change flex-column" data-testid="change-due" data-long={amount.length > AMOUNT_LETTERS}>
       <span>{label}</span>
       <strong>{amount}</strong>
     </p>

@@ -161,8 +161,8 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
               disabled={other.left === 0}
               onClick={() => order.chooseCategory(other.id)}
             >
-              <span className="choice-name">{other.name}</span>
-              <span className="choice-price">
+              <span className="choice-name clamp">{other.name}</span>
+              <span className="choice-price numeric">
                 {other.price === 0 ? messages.sell.free : formatNarrowMoney(other.price, currency)}
                 {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
               </span>
@@ -171,7 +171,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
         </fieldset>
         <QuantityPad {...order} event={event} />
       </div>
-      <div className="counter">
+      <div className="counter flex-column">
         {choosing ? (
           <CartList
             cart={cart}

@@ -46,9 +46,9 @@ export function Till({
   const short = findShortage(cart, events);
   const warning = disabledReason === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
   return (
-    <section className="till" aria-label={messages.sell.title}>
-      <p className="till-total" data-long={amount.length > AMOUNT_LETTERS}>
-        <span className="till-order">
+    <section className="till flex-column" aria-label={messages.sell.title}>
+      <p className="till-total flex-row" data-long={amount.length > AMOUNT_LETTERS}>
+        <span className="till-order flex-column">
           {n === 0 ? (
             <>
               <strong>{event?.name}</strong>
@@ -61,10 +61,10 @@ export function Till({
             </>
           )}
         </span>
-        <output className="till-amount">{amount}</output>
+        <output className="till-amount numeric">{amount}</output>
       </p>
       {disabledReason === 'new_price' ? (
-        <Button className="payment" onClick={() => setCart(today)}>
+        <Button className="payment flex-column" onClick={() => setCart(today)}>
           {messages.cart.newPrice(formatMoney(totalPrice(today), currency))}
         </Button>
       ) : (
@@ -80,7 +80,7 @@ export function Till({
             {messages.sell.sell}
           </button>
         )}
-        <p className="why" id="sell-why">
+        <p className="why flex-row" id="sell-why">
           {warning !== null && <TriangleAlert aria-hidden="true" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
           {warning}

@@ -77,7 +77,7 @@ export function CountDialog({ shift, isOther, view, onDone, onClose }: CountDial
         <ErrorLine error={error} />
       </form>
       <div className="dialog-actions">
-        <p className="count-total">
+        <p className="count-total numeric">
           {messages.shift.counted} <strong>{formatMoney(counted, currency)}</strong>
         </p>
         {differs && (
@@ -140,7 +140,7 @@ function CashCount({ pieces, currency, counts, onCounts }: CashCountProps) {
               label={label}
               value={n}
               text={value}
-              className={`count-cell ${index === chosen ? 'count-chosen' : ''}`}
+              className={`count-cell flex-row numeric ${index === chosen ? 'count-chosen' : ''}`}
               onValue={(to, restored) => change(index, to, restored)}
               onKey={onKey(index)}
               onFocus={() => setChosen(index)}

@@ -30,7 +30,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
         </p>
       </header>
       {shift.closed === null && <Unreported shift={shift} view={view} />}
-      <dl className="sums">
+      <dl className="sums flex-column">
         <Sum label={messages.shift.expected} strong>
           {cash(shift.expected)}
         </Sum>
@@ -46,7 +46,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           </>
         )}
       </dl>
-      <table className="figures">
+      <table className="figures numeric">
         <thead>
           <tr>
             <th scope="col">{messages.sales.payment}</th>
@@ -66,7 +66,7 @@ export function ShiftReport({ shift, view }: ShiftReportProps) {
           ))}
         </tbody>
       </table>
-      <dl className="sums">
+      <dl className="sums flex-column">
         <Sum label={messages.shift.float}>{cash(shift.float)}</Sum>
         <Sum label={messages.shift.cashSold}>{cash(sold.cash.cents)}</Sum>
         <Sum label={messages.shift.cashBack}>{cash(0 - back.cash.cents)}</Sum>

@@ -89,7 +89,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                 <li key={shift.shift}>
                   <button
                     type="button"
-                    className="row-button"
+                    className="row-button flex-row"
                     aria-pressed={shift.shift === shown?.shift}
                     onClick={() => setSelected(shift.shift)}
                   >
@@ -99,7 +99,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
                       <span>{formatTimestamp(shift.closed?.at ?? shift.openedAt, site.timeZone)}</span>
                     </span>
                     {shift.closed !== null && (
-                      <span className="row-amount">
+                      <span className="row-amount flex-column numeric">
                         {formatMoney(shift.closed.difference - cashSince(shift.closed), site.currency)}
                         <span className="quiet">
                           {cashSince(shift.closed) === 0 ? messages.shift.difference : messages.reserve.corrected}

@@ -36,13 +36,13 @@ export function SignInScreen({ view }: { view: KioskView }) {
 
   return (
     <div className="sign-in">
-      <section className="sign-in-clerks">
+      <section className="sign-in-clerks flex-column">
         <h2>{locked === null ? messages.signIn.title : messages.signIn.locked}</h2>
         <p className="sign-in-hint">
           {locked === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(locked.name)}
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
-        <div className="sign-in-list">
+        <div className="sign-in-list scroll">
           {active.map((one) => (
             <ClerkButton
               key={one.id}
@@ -59,7 +59,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
         </div>
         <ExitButton view={view} className="button sign-in-leave" />
       </section>
-      <form className="card sign-in-pin" onSubmit={submit}>
+      <form className="card sign-in-pin flex-column scroll" onSubmit={submit}>
         {clerk === null ? (
           <p className="empty">{messages.signIn.choose}</p>
         ) : (
@@ -87,7 +87,7 @@ interface ClerkButtonProps {
 function ClerkButton({ clerk, chosen, locked, onChoose }: ClerkButtonProps) {
   const Icon = locked ? Lock : UserRound;
   return (
-    <button type="button" className="clerk-button" aria-pressed={chosen} onClick={onChoose}>
+    <button type="button" className="clerk-button flex-row" aria-pressed={chosen} onClick={onChoose}>
       <Icon aria-hidden="true" />
       <span>{clerk.name}</span>
     </button>

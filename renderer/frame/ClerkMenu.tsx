@@ -1,0 +1,47 @@
+import { Banknote, Lock, LogOut, type LucideIcon, Settings2 } from 'lucide-react';
+import type { KioskView } from '../../shared/api/service';
+import { notify } from '../api/call';
+import { messages } from '../messages';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { screensFor } from './screens';
+
+interface ClerkMenuProps {
+  readonly view: KioskView;
+  readonly onShift: () => void;
+  readonly onSettings: () => void;
+  readonly onClose: () => void;
+}
+
+/** The menu of the signed-in clerk: shift, lock, sign out, and settings. */
+export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: ClerkMenuProps) {
+  const item = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
+    <button
+      type="button"
+      className="menu-item flex-row"
+      onClick={() => {
+        onClose();
+        onSelect();
+      }}
+    >
+      <Icon aria-hidden="true" />
+      <span className="row-text">
+        <strong>{title}</strong>
+        {hint !== null && <span>{hint}</span>}
+      </span>
+    </button>
+  );
+  const texts = messages.clerkMenu;
+  const signedIn = session.state === 'signed_in';
+  const shift = session.shift === null ? texts.noShift : texts.shift(session.shift.shift);
+  return (
+    <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
+      <div className="menu flex-column">
+        {screensFor(session).includes('shift') && item(Banknote, messages.shift.title, shift, onShift)}
+        {signedIn && item(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
+        {signedIn && item(LogOut, texts.signOut, texts.signOutHint, () => notify('signOut'))}
+        {item(Settings2, messages.settings.title, null, onSettings)}
+      </div>
+      <DialogActions close={messages.common.close} />
+    </Dialog>
+  );
+}
