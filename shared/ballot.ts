@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { KIOSK_ID_MAX } from './constants';
 
-/** The id is a kiosk's identity, not its address. */
+/** Identifies a kiosk. The id stays the same when its address changes. */
 export const kioskIdSchema = z.int().min(1).max(KIOSK_ID_MAX);
 export type KioskId = z.infer<typeof kioskIdSchema>;
 
@@ -14,7 +14,7 @@ export const slotSchema = z.int().min(0);
 export type Slot = number;
 
 /**
- * Names one attempt to lead. Ballots are ordered by round, priority, kiosk and incarnation. Each kiosk campaigns only with its own id
+ * Identifies one attempt to become leader. Ballots are ordered by round, priority, kiosk and incarnation. Each kiosk campaigns only with its own id
  * and incarnation, so two kiosks or incarnations never share a ballot.
  */
 export const ballotSchema = z.strictObject({
@@ -41,7 +41,7 @@ export function sameBallot(a: Ballot, b: Ballot): boolean {
   return compareBallots(a, b) === 0;
 }
 
-/** For people: round.priority.kiosk, for example 7.0.2. */
+/** Formats a ballot for display as round.priority.kiosk, for example 7.0.2. */
 export function formatBallot(ballot: Ballot): string {
   return `${ballot.round}.${ballot.priority}.${ballot.kiosk}`;
 }

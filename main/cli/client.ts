@@ -44,9 +44,9 @@ export function define(command: Command, installedSite?: string): void {
     });
 }
 
-/** Sends one line, or for null all lines of standard input. @returns the exit status */
+/** Sends one line or, if `line` is null, all lines of standard input. @returns the exit status */
 async function runClient(kiosk: KioskId, line: string | null, options: Options): Promise<number> {
-  // The reader of a pipe has gone, as in `show | head`.
+  // Exit quietly if the reader closes the pipe, as in `show | head`.
   process.stdout.on('error', () => process.exit());
   const client = new Client({
     json: options.json === true,

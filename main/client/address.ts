@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { writeDurably } from '../storage/files';
 
-/** Longest path of a local socket. The system silently cuts longer ones. */
+/** Longest path of a local socket. The system silently truncates longer ones. */
 const PATH_BYTES_MAX = 100;
 const PRIVATE_FOLDER_MODE = 0o700;
 const GROUP_AND_OTHERS_MODE = 0o077;
@@ -36,7 +36,7 @@ export async function endpointAddress(data: string): Promise<string> {
       `the paths ${direct} and ${file} are both too long for a local socket (${PATH_BYTES_MAX} bytes): use a data folder with a shorter path`,
     );
   await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER_MODE });
-  // Others can write to the parent folder, so this one could be theirs, or a symbolic link that they made.
+  // Other users can write to the parent folder, so one of them may have created this folder, or a symbolic link in its place.
   const found = await lstat(folder);
   if (!found.isDirectory() || found.uid !== process.getuid?.() || (found.mode & GROUP_AND_OTHERS_MODE) !== 0)
     throw new Error(

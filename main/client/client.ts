@@ -104,7 +104,7 @@ export class Client {
     return opened.connection.currency;
   }
 
-  /** Gives a request an id, so that the client can name it even if the kiosk dies. */
+  /** Adds an id to a request that has none, so that the user can retry it even if the kiosk dies. */
   private withId(request: Request): Request {
     return isChanging(request) && request.id === undefined ? { ...request, id: this.newId() } : request;
   }
@@ -188,7 +188,7 @@ export class Output {
     return release;
   }
 
-  /** Only call this after `claim`. */
+  /** Writes lines to the stream. The caller must hold the claim. */
   async write(lines: readonly string[]): Promise<void> {
     if (lines.length === 0) return;
     if (!this.stream.write(`${lines.join('\n')}\n`)) await once(this.stream, 'drain');

@@ -4,6 +4,7 @@ import { isChanging, type Request } from '../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../shared/api/responses';
 import { BUY_TIMEOUT_MS, CHANGE_TIMEOUT_MS } from '../../shared/commands/fields';
 import { NO_CURRENCY } from '../../shared/domain/money';
+import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
 import type { EndpointReply } from './protocol';
 import { LineReader } from './protocol';
@@ -77,15 +78,10 @@ export class Connection {
   }
 
   private read(line: string): void {
-    let reply: EndpointReply;
-    try {
-      reply = JSON.parse(line) as EndpointReply;
-    } catch {
-      // This is not a kiosk, or it died in the middle of the line.
-      this.socket.destroy();
-      return;
-    }
-    if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
+    const reply = tryParseJson(line) as EndpointReply | undefined;
+    // Invalid JSON means that this is not a kiosk, or that it died in the middle of the line.
+    if (reply === undefined) this.socket.destroy();
+    else if ('progress' in reply) this.pending.get(reply.seq)?.onProgress(reply.progress);
     else {
       this.siteCurrency = reply.currency ?? NO_CURRENCY;
       this.settle(reply.seq, reply.answer);

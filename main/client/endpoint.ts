@@ -5,6 +5,7 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskService } from '../../shared/api/service';
 import { requestIdSchema } from '../../shared/domain/ids';
 import { describeIssue } from '../../shared/domain/site';
+import { tryParseJson } from '../json';
 import { endpointAddress } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX } from './protocol';
 
@@ -134,12 +135,8 @@ type ReadRequest =
   { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly response: Response };
 
 function readRequest(line: string): ReadRequest {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch {
-    return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
-  }
+  const value = tryParseJson(line);
+  if (value === undefined) return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
   const parsed = endpointRequestSchema.safeParse(value);
   if (parsed.success) return { ok: true, value: parsed.data };
   const { seq, request } = fields(value);

@@ -31,7 +31,7 @@ export function* showLines(response: ShowResponse, currency: string): Generator<
   for (const entry of response.log) yield entryLine(entry, currency);
 }
 
-/** A committed entry as a line. */
+/** Formats a committed entry as one line. */
 export function entryLine(entry: LogEntryView, currency: string): string {
   const head = `${entry.slot}  ${entry.ballot}`;
   const commands = entry.commands.map((command, index) => commandText(command, currency, index === 0 ? WHO_WIDTH : 0)).join('; ');

@@ -2,7 +2,7 @@ import type { Refusal, Response, ShowResponse } from '../../shared/api/responses
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../shared/commands/show';
 import { entryLine, showLines } from './format';
 
-/** Entries per page of `show`. Small pages let the kiosk sell between them. */
+/** Entries per page of `show`. Small pages keep the kiosk responsive to sales. */
 const SHOW_PAGE = 250;
 
 type Execute = (request: ShowRequest) => Promise<Response>;

@@ -6,8 +6,8 @@ import { Pace } from '../paxos';
 import type { History } from './history';
 
 /**
- * Fetches missing history in the background, below a snapshot or in place of a damaged file, and sends history to others. One page
- * at a time each way, so that sales come first.
+ * Fetches the entries that the archive lacks after a snapshot was installed or a file was damaged, and serves such requests of other
+ * kiosks. Only one page is in flight in each direction, so that sales are not delayed.
  */
 export class HistoryExchange {
   private asked: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
@@ -22,7 +22,7 @@ export class HistoryExchange {
     private readonly log: (line: string) => void,
   ) {}
 
-  /** Called regularly. */
+  /** Requests the next missing page, or repeats an overdue request. Call it regularly. */
   tick(): void {
     this.reportFirstSlot();
     const { asked } = this;
@@ -33,7 +33,7 @@ export class HistoryExchange {
     this.ask();
   }
 
-  /** @returns whether this was a message about history */
+  /** Handles a request for history or a page of it. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t === 'history-request') {
       void this.sendPage(from, message);

@@ -11,16 +11,16 @@ import { logEntryView } from './logEntryView';
 
 /** Page size for reading, in bytes of JSON. */
 const READ_BYTES = 512 * 1024;
-/** Entries are written to the archive this much later, many at a time. Until then the journal has them. */
+/** Writes to the archive are delayed by this long, so that they can be batched. The entries are safe in the journal meanwhile. */
 const WRITE_AFTER_MS = 100;
 /** Entries hashed and written per turn of the event loop, so that a sale does not have to wait long. */
 const TURN_ENTRIES = 8;
-/** Most entries that wait for the archive. */
+/** If this many entries are queued, they are written without further delay. */
 const WAITING_MAX = 512;
-/** Page size for other kiosks; leaves room for the message around it. */
+/** The size of a page for another kiosk. It leaves room for the other fields of the message. */
 const SENT_BYTES = PAGE_BYTES - 4 * 1024;
 
-/** A state that is known without the entries before it, from a snapshot. */
+/** The slot and state hash of a snapshot. The entries up to that slot may be missing. */
 export interface Base {
   readonly slot: Slot;
   readonly hash: string;
@@ -49,7 +49,7 @@ export class History {
     else this.timer ??= setTimeout(() => void this.flush(), WRITE_AFTER_MS);
   }
 
-  /** The application was replaced by a snapshot. */
+  /** Call this when a snapshot has replaced the application's state. */
   restart(base: Base): void {
     this.base = base;
   }
@@ -97,7 +97,7 @@ export class History {
     return this.firstSlot <= 1 ? null : this.firstSlot - 1;
   }
 
-  /** The page for another kiosk; null if it is not here. */
+  /** Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. */
   async page(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
     await this.flush();
     const entries = await this.archive.readBack(to, Math.min(bytes, SENT_BYTES));
@@ -135,7 +135,7 @@ export class History {
       const page = await this.archive.read(slot, READ_BYTES);
       if (page.length === 0) {
         if (this.firstSlot <= slot) break;
-        // A damaged file was just set aside. Start again after the gap.
+        // The archive has just discarded a damaged file. Start again after the gap.
         found.length = 0;
         slot = this.firstSlot;
         continue;

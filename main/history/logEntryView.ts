@@ -3,7 +3,7 @@ import { formatBallot } from '../../shared/ballot';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ALPHA } from '../paxos';
 
-/** A log entry for `show` and the window. It has no PINs. */
+/** Returns the public form of an entry, for `show` and the window. It contains no PIN hashes or ticket secrets. */
 export function logEntryView(entry: AppliedEntry): LogEntryView {
   const { slot, value } = entry;
   const base = { slot, ballot: formatBallot(entry.ballot), kind: value.kind };

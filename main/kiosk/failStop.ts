@@ -16,7 +16,7 @@ export function withoutSecrets(line: string): string {
   return line.replace(PRIVATE_KEY, '[a private key was here]');
 }
 
-/** From now on also writes the log to a file. Call it once the data folder is locked. */
+/** Writes the log to this file from now on, in addition to standard error. Call it once the data folder is locked. */
 export function keepLog(logFile: LogFile): void {
   const lines = file === null ? early.splice(0) : file.take();
   file = logFile;
@@ -31,7 +31,7 @@ export function log(line: string): void {
   else file.write(text);
 }
 
-/** Writes the last lines. Call it before the process ends. */
+/** Flushes the log file. Call it before the process ends. */
 export function endLog(): void {
   file?.finish();
 }

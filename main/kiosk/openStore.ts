@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { StorageError, Store, type StoreOptions } from '../storage';
 import { ENDING_MS, ENDING_POLL_MS, OPENING_MS } from './timing';
 
-/** Opens the data folder, and says so if that takes long. */
+/** Opens the data folder, and logs a warning if that takes too long. @throws StorageError */
 export async function openStore(options: StoreOptions, log: (line: string) => void): Promise<Store> {
   const late = setTimeout(() => {
     log(`still waiting for the disk with ${options.folder}: if this goes on, check the disk`);

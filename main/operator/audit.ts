@@ -21,7 +21,7 @@ export interface AuditResult {
   readonly problems: readonly string[];
   /** Another history that is longer, and by how many slots. A running kiosk may be a little behind. */
   readonly behind: { readonly source: string; readonly slots: number } | null;
-  /** checked: signed by the site; checked_old: signed with a key that was dropped since; none: a data folder has no signature. */
+  /** `checked_old` means that the site has since dropped the key that signed it. `none` is for a data folder, which is not signed. */
   readonly signature: 'checked' | 'checked_old' | 'not_checked' | 'none';
 }
 

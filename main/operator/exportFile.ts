@@ -6,6 +6,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
+import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
@@ -13,7 +14,7 @@ import { HistoryVerifier } from './historyVerifier';
 import { isSealed, SealError, sealing, unsealed } from './sealedFile';
 
 /**
- * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line says whose it is. Then comes
+ * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site. Then comes
  * one entry per line, as in the archive, and one line for each offline sale that these entries lack.
  * The last line has the totals and the site's signature.
  */
@@ -61,7 +62,7 @@ function signedMessage(uid: string, { slots, hash, digest }: Omit<ExportTail, 's
 }
 
 /**
- * Writes a complete backup or none. The entries are verified on the way.
+ * Writes a backup atomically, and verifies each entry as it is written.
  * @param code encrypts it; null for no encryption
  * @param offline the kiosk's offline sales. Only those that the entries lack are written
  * @returns the last line and the number of offline sales written, or the reason why nothing was written
@@ -118,7 +119,7 @@ export async function mayReplace(file: string): Promise<boolean> {
   const lines = readLines(createReadStream(file));
   const first = await lines.next().catch(() => null);
   await lines.return(undefined);
-  return first?.done === false && headSchema.safeParse(parse(first.value)).success;
+  return first?.done === false && headSchema.safeParse(tryParseJson(first.value)).success;
 }
 
 /** An open backup: its first line, then its entries, then how it ended. */
@@ -139,7 +140,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   if (first instanceof SealError) return first.message;
   if (first instanceof Error) return `${notABackup} (${first.code ?? first.message})`;
   if (first.done) return notABackup;
-  const head = headSchema.safeParse(parse(first.value));
+  const head = headSchema.safeParse(tryParseJson(first.value));
   if (!head.success) return notABackup;
   if (head.data.format > FORMAT) return `${file} was written by a newer version (format ${head.data.format}): update this program`;
   digest.update(`${first.value}\n`);
@@ -151,8 +152,8 @@ export async function openExport(file: string, code: string | null): Promise<Ope
       for await (const line of lines) {
         if (previous !== null) {
           digest.update(`${previous}\n`);
-          const sale = previous.startsWith('{"offline":') ? offlineSchema.safeParse(parse(previous)).data?.offline : undefined;
-          if (sale === undefined) yield parse(previous);
+          const sale = previous.startsWith('{"offline":') ? offlineSchema.safeParse(tryParseJson(previous)).data?.offline : undefined;
+          if (sale === undefined) yield tryParseJson(previous) ?? previous;
           else offline.push(sale);
         }
         previous = line;
@@ -163,7 +164,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
         what: `the file is cut short or damaged (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`,
       };
     }
-    const tail = tailSchema.safeParse(previous === null ? null : parse(previous));
+    const tail = tailSchema.safeParse(previous === null ? null : tryParseJson(previous));
     if (!tail.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (tail.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
     return { kind: 'whole', tail: tail.data, offline };
@@ -189,12 +190,4 @@ async function* readLines(compressed: Readable): AsyncGenerator<string> {
     yield* pieces;
   }
   if (rest !== '') yield rest;
-}
-
-function parse(line: string): unknown {
-  try {
-    return JSON.parse(line) as unknown;
-  } catch {
-    return line;
-  }
 }

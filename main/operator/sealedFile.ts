@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { Transform, type TransformCallback } from 'node:stream';
 import { z } from 'zod';
+import { tryParseJson } from '../json';
 import { type Result, refused } from '../site/load';
 import { ownCommand } from '../site/remedies';
 import { CIPHER, COST, COST_MAX, deriveKey, isLongCode, newCode, SALT_BYTES, TAG_BYTES } from '../site/seal';
@@ -109,8 +110,8 @@ export async function* unsealed(file: string, code: string): AsyncGenerator<Buff
       const end = buffered.indexOf('\n') + 1;
       if (end === 0 && buffered.length < HEAD_MAX_BYTES) continue;
       line = buffered.toString('latin1', 0, end);
-      const head = readHead(line);
-      if (head === null) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
+      const head = headSchema.safeParse(tryParseJson(line)).data;
+      if (head === undefined) throw new SealError(`${file} is encrypted in a way that this version does not know: update this program`);
       key = await deriveKey(code, head.salt, head.cost);
       buffered = buffered.subarray(end);
     }
@@ -120,14 +121,6 @@ export async function* unsealed(file: string, code: string): AsyncGenerator<Buff
     }
   }
   yield piece(buffered, true);
-}
-
-function readHead(line: string): Head | null {
-  try {
-    return headSchema.safeParse(JSON.parse(line)).data ?? null;
-  } catch {
-    return null;
-  }
 }
 
 /** Reads the code in a file's first line. @param sealing refuse a short code, because it will be used to encrypt */

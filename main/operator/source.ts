@@ -1,6 +1,8 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { z } from 'zod';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { tryParseJson } from '../json';
 import { type Result, refused } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
 import { type ExportHead, type ExportTail, openExport } from './exportFile';
@@ -9,7 +11,7 @@ import { readOfflineSales } from './offlineSales';
 /** A history to verify: a kiosk's data folder or a backup. The kiosk may be running. */
 export interface Source {
   readonly name: string;
-  /** The site that it says it belongs to. */
+  /** The uid of the site to which it claims to belong. */
   readonly uid: string;
   readonly kiosk: number;
   readonly entries: AsyncGenerator<unknown, SourceEnd>;
@@ -46,14 +48,10 @@ export async function openSource(name: string, code: string | null = null): Prom
   }
 }
 
-/** The owner of a data folder; null if it is none. */
+/** Returns the site and kiosk that own a data folder, or null if the path is not a data folder. */
 export async function readOwner(data: string): Promise<{ readonly uid: string; readonly kiosk: number } | null> {
-  try {
-    const marker = JSON.parse(await readFile(path.join(data, 'journal.exists'), 'utf8')) as { uid?: unknown; kiosk?: unknown };
-    return typeof marker.uid === 'string' && typeof marker.kiosk === 'number' ? { uid: marker.uid, kiosk: marker.kiosk } : null;
-  } catch {
-    return null;
-  }
+  const text = await readFile(path.join(data, 'journal.exists'), 'utf8').catch(() => '');
+  return z.object({ uid: z.string(), kiosk: z.number() }).safeParse(tryParseJson(text)).data ?? null;
 }
 
 async function* folderEntries(data: string, uid: string): AsyncGenerator<unknown, SourceEnd> {

@@ -12,12 +12,12 @@ export function readCode(text: string, key: Result<TicketKey>): CodeCheck {
   return verified.ok ? { ok: true, ...verified.ticket } : { ok: false, why: verified.said };
 }
 
-/** Whether a code is not signed with the key that this kiosk uses now. That key is the first of the valid ones. */
+/** Reports whether a code lacks the signature of the current key, which is the first of the valid keys. */
 export function hasOtherKey(text: string, key: Result<TicketKey>): boolean {
   return key.ok && !verifyCode(text, { ...key.value, publicKeys: key.value.publicKeys.slice(0, 1) }).ok;
 }
 
-/** Makes the code of a sold ticket. @throws Error in words if this kiosk has no key */
+/** Returns the signed code of a sold ticket. @throws AppError if this kiosk has no key */
 export function writeCode(ticket: Omit<TicketCode, 'secret'>, key: Result<TicketKey>, sales: Pick<Tickets, 'saleSecret'>): string {
   if (!key.ok) throw new AppError(key.said);
   const secret = sales.saleSecret(ticket.sale);

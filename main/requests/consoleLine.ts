@@ -18,7 +18,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
     return refused({ ok: false, op, ...(id === undefined ? {} : { requestId: id }), reason: 'bad_request', message }, currency);
   }
   const { request } = parsed;
-  // The console would show the status once, as if nothing changed afterwards.
+  // The console can't update its output, so it would look as if the status never changed.
   if (request.op === 'status' && request.watch === true)
     return refused({ ok: false, op: 'status', reason: 'bad_request', ...messageFields('watch_by_client') }, currency);
   const lines: string[] = [];
@@ -26,7 +26,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
     const text = progressText(progress);
     if (lines.at(-1) !== text) lines.push(text);
   };
-  // A kiosk sends its log by page. Read all pages, like the client.
+  // The log comes in pages. Read all of them, as the client does.
   const response =
     request.op === 'show' ? await showWhole((page) => execute(page, onProgress), request) : await execute(request, onProgress);
   lines.push(formatResponse(response, currency));

@@ -5,9 +5,9 @@ import type { PinHash } from '../../shared/domain/clerks';
 const COST = 14;
 const SALT_BYTES = 16;
 const KEY_BYTES = 32;
-/** Wrong PINs in a row without a wait: typing errors happen. */
+/** This many wrong PINs in a row cause no delay, to allow for typos. */
 const FREE_TRIES = 3;
-/** Wait after the next wrong PIN. It doubles each time. */
+/** The delay after the next wrong PIN. It doubles with each further one, up to the maximum. */
 const FIRST_WAIT_MS = 5_000;
 const LONGEST_WAIT_MS = 5 * 60_000;
 
@@ -29,19 +29,19 @@ function derive(pin: string, salt: Buffer, cost: number): Promise<Buffer> {
   });
 }
 
-/** Slows down guessing: after a few wrong PINs, each further one costs a wait that doubles. */
+/** Slows down the guessing of PINs with an exponential backoff for each clerk. */
 export class PinGate {
   private readonly tries = new Map<string, { wrong: number; openAt: number }>();
 
   /** @param now milliseconds of a monotonic clock */
   constructor(private readonly now: () => number) {}
 
-  /** Milliseconds until this clerk's PIN may be tried again; 0 for now. */
+  /** Returns the milliseconds until this clerk's PIN may be tried again, or 0 if it may be tried now. */
   waitMs(clerk: string): number {
     return Math.max(0, Math.ceil((this.tries.get(clerk)?.openAt ?? 0) - this.now()));
   }
 
-  /** Records the result of one try. @returns the wait, as `waitMs` */
+  /** Records an attempt, and returns the milliseconds until the next one is allowed. */
   judge(clerk: string, right: boolean): number {
     if (right) {
       this.tries.delete(clerk);

@@ -186,7 +186,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       },
       z.string().max(4_096),
       async (file) => {
-        // Any other path could start a program. At a locked counter, so could the viewer.
+        // Opening any other path could start a program. In kiosk mode, even the viewer would let the clerk escape to the desktop.
         const allowed = mode !== 'counter' && (jobOfFile(file) !== undefined || (file === exported?.file && clerk() === exported.clerk));
         if (!allowed || (await desktop.openPath(file)) !== '') throw appError('file_not_opened', file);
       },
@@ -281,7 +281,7 @@ export function createRouter(routes: RouteTable, session: () => Parameters<typeo
   };
 }
 
-/** A page can also send an error, a date or a map. A schema would accept what these inherit, such as an error's `name`. */
+/** Rejects class instances, such as an Error or a Map, because a schema would accept their inherited properties. */
 function isPlainData(argument: unknown): boolean {
   if (typeof argument !== 'object' || argument === null || Array.isArray(argument)) return true;
   return Object.getPrototypeOf(argument) === Object.prototype;

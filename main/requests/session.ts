@@ -17,7 +17,7 @@ import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import { isPin, PinGate } from './pins';
 
-/** Time between two tries to open the demo. */
+/** The interval between attempts to set up the demo's clerk. */
 const DEMO_RETRY_MS = 250;
 
 export interface ClerkSessionDeps {
@@ -58,7 +58,7 @@ export class ClerkSession {
   private signedIn: SignedIn | null = null;
   private readonly gate: PinGate;
   private checking: Promise<void> = Promise.resolve();
-  /** This kiosk was up to date once and the site had no clerks. It would have heard of new ones. */
+  /** True once a confirmed read has shown that the site has no clerks. Any that are added later arrive through the log. */
   private knownToBeNew = false;
   private learning = false;
 
@@ -116,7 +116,7 @@ export class ClerkSession {
     if (needed === 'operator')
       return refused(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (needed === 'clerk' || clerk.permissions.includes(needed)) return this.drawerRefusal(request, clerk) ?? { request: own };
-    // Check before a manager has to come, and again afterwards: the drawer may have been closed meanwhile.
+    // Check the drawer before asking for a manager's PIN, and again afterwards, because it may have been closed meanwhile.
     const early = op === 'void' ? this.drawerRefusal(request, clerk) : null;
     if (early !== null) return early;
     const approved = await this.approved(own, needed, approval);
@@ -218,7 +218,7 @@ export class ClerkSession {
     return this.knownToBeNew && this.clerks.length === 0;
   }
 
-  /** Checks one PIN at a time. Parallel tries would all start before the first one failed. */
+  /** Checks one PIN at a time, because parallel attempts would bypass the backoff. */
   private checkPin(id: string, pin: string): Promise<SignIn> {
     const checked = this.checking.then(() => this.judge(id, pin));
     this.checking = checked.then(() => undefined);
@@ -249,7 +249,7 @@ export class ClerkSession {
 
 /** Allowed before it is known whether the site has clerks. */
 const ALWAYS_OPEN: ReadonlySet<Operation> = new Set(['show', 'status', 'help', 'verify', 'cancel', 'stop', 'exit']);
-/** Safe before that is known, since they need a majority anyway. */
+/** Also allowed before that is known, because they can't succeed without a majority. */
 const NEEDS_MAJORITY: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
 
 /** A recovery is for a site without a majority, which can't confirm its clerks. So the operator has to do it from a client. */
@@ -257,7 +257,7 @@ function unconfirmed({ op }: Request): MessageFields {
   return op === 'recover' ? messageFields('recover_by_client') : messageFields('clerks_unknown');
 }
 
-/** Sets the clerk of a request: the page can't act for somebody else. */
+/** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */
 function named(request: Request, clerk: string): Request {
   return isChanging(request) ? { ...request, clerk } : request;
 }

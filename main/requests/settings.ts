@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
 import { Collection } from '../storage/collection';
 
-/** The window's settings in their own datastore. If it can't be read, the defaults count. */
+/** The window's settings in their own datastore. If it can't be read, the defaults apply. */
 export class SettingsFile {
   private readonly listeners: (() => void)[] = [];
 
@@ -16,7 +16,7 @@ export class SettingsFile {
   /** Loads the settings from a data folder that this process has locked. Errors are logged. */
   static async open(folder: string, log: (line: string) => void, defaults: Settings = DEFAULT_SETTINGS): Promise<SettingsFile> {
     const file = path.join(folder, 'window.db');
-    // An older program knew fewer settings.
+    // A file from an older version may lack some settings.
     const schema = z.preprocess((saved) => saved && { ...defaults, ...saved }, settingsSchema);
     const collection = new Collection({ file, schema, oldFiles: /^(window)\.json$/, log });
     const [current = defaults] = await collection.load();
@@ -29,7 +29,7 @@ export class SettingsFile {
     return this.current;
   }
 
-  /** Called after each change. */
+  /** Calls the listener after each change. */
   subscribe(listener: () => void): void {
     this.listeners.push(listener);
   }

@@ -5,7 +5,7 @@ import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
+import { FILE_MODE, FOLDER_MODE, nullIfMissing, readWhole, syncFolder, UNFINISHED, writeDurably } from './files';
 import { asciiJson, encodeLines, lineBytes, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
@@ -251,7 +251,7 @@ export class Archive {
     const entries = await readEntries(name, file.first);
     if (entries.length !== file.last - file.first + 1) {
       this.sealed = this.sealed.filter((other) => other !== file);
-      await rename(name, `${name}.damaged`).catch(ignoreMissing);
+      await rename(name, `${name}.damaged`).catch(nullIfMissing);
       return null;
     }
     this.cache.set(name, entries);
@@ -283,10 +283,6 @@ async function readEntries(file: string, first: Slot): Promise<AppliedEntry[]> {
     if (!LOST.has((error as NodeJS.ErrnoException).code ?? '')) throw error;
     return [];
   }
-}
-
-function ignoreMissing(error: NodeJS.ErrnoException): void {
-  if (error.code !== 'ENOENT') throw error;
 }
 
 /** Writes asynchronously, because when a disk hangs, even writes to the page cache block after a few seconds. */
@@ -348,10 +344,7 @@ export async function* readArchive(data: string): AsyncGenerator<AppliedEntry, A
       const later = files.map(({ first }) => first).filter((first) => first > next);
       return later.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...later) - 1 };
     }
-    const bytes = await readWhole(path.join(folder, file.name)).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return null;
-      throw error;
-    });
+    const bytes = await readWhole(path.join(folder, file.name)).catch(nullIfMissing);
     // It was renamed, or replaced by a peer's copy.
     if (bytes === null) continue;
     let at = file.first;

@@ -1,6 +1,7 @@
 import { readdir, readFile, rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import type { z } from 'zod';
+import { tryParseJson } from '../json';
 import { DataFile, type Document } from './dataFile';
 import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, watchWrite, writeDurably } from './files';
 import { encodeLines, intactPayload, scan } from './line';
@@ -92,8 +93,7 @@ export class Collection<T> {
     for (const name of await this.findOldFiles()) {
       const old = path.join(folder, name);
       // A file that can't be read now must not be imported later, over newer values. So only invalid contents are skipped.
-      const json = Promise.resolve(await readFile(old, 'utf8')).then(JSON.parse);
-      const value = this.parse(old, await json.catch(() => null));
+      const value = this.parse(old, tryParseJson(await readFile(old, 'utf8')) ?? null);
       if (value === undefined) continue;
       await data.update({ _id: oldFiles.exec(name)![1]!, value }).finally(() => data.close());
       await rm(old);

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { FENCE_KINDS, type FencesByKind, fenceSchema } from '../../shared/domain/fences';
 import { localized } from '../../shared/i18n/messages';
+import { tryParseJson } from '../json';
 import { ioError } from './errors';
 import { fileSize, writeDurably } from './files';
 
@@ -14,12 +15,8 @@ const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 export async function readFences(folder: string): Promise<FencesByKind> {
   const file = path.join(folder, FILE);
   if ((await fileSize(file)) === null) return {};
-  const text = await readFile(file, 'utf8');
-  try {
-    return fileSchema.parse(JSON.parse(text));
-  } catch {
-    return { unreadable: { reason: localized('fences_unreadable', file) } };
-  }
+  const { data } = fileSchema.safeParse(tryParseJson(await readFile(file, 'utf8')));
+  return data ?? { unreadable: { reason: localized('fences_unreadable', file) } };
 }
 
 /** Replaces the fences in a data folder, and resolves once they are durable. Calls must not overlap. @throws StorageError */

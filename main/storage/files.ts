@@ -7,7 +7,7 @@ export const FILE_MODE = 0o600;
 export const FOLDER_MODE = 0o700;
 /** The suffix of a file while `writeDurably` writes it. A crash may leave such a file behind. */
 export const UNFINISHED = '.new';
-/** Windows refuses to replace a file that another program has open, such as a virus scanner. These are its errors, and the waits. */
+/** Windows refuses to replace a file that another program has open, such as a virus scanner. These are its error codes, and the retry delays. */
 const BUSY = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
@@ -16,12 +16,13 @@ const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
  * of one that it can't read.
  */
 export async function fileSize(file: string): Promise<number | null> {
-  try {
-    return (await stat(file)).size;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
-    throw error;
-  }
+  return (await stat(file).catch(nullIfMissing))?.size ?? null;
+}
+
+/** An argument for `catch`: returns null if the error says that a file does not exist, and throws any other error. */
+export function nullIfMissing(error: NodeJS.ErrnoException): null {
+  if (error.code !== 'ENOENT') throw error;
+  return null;
 }
 
 /** Reads a whole file into a buffer that shares no memory with Node's buffer pool. @throws the system's error */
@@ -182,11 +183,5 @@ export async function makeFolder(folder: string, mode?: number): Promise<void> {
 }
 
 async function isFolder(folder: string): Promise<boolean> {
-  return stat(folder).then(
-    (found) => found.isDirectory(),
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT') return false;
-      throw error;
-    },
-  );
+  return (await stat(folder).catch(nullIfMissing))?.isDirectory() ?? false;
 }

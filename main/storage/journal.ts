@@ -11,6 +11,7 @@ import {
   sameBallot,
   ZERO_BALLOT,
 } from '../../shared/ballot';
+import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema } from '../log/values';
 import { type DataFile, openLog } from './dataFile';
@@ -132,12 +133,8 @@ export class JournalReader {
   }
 
   private checkLine(file: string, payload: string, first: boolean): void {
-    let document: { _id?: unknown; h?: unknown };
-    try {
-      document = JSON.parse(payload) as typeof document;
-    } catch {
-      throw this.damaged(file, 'holds a record that is not JSON');
-    }
+    const document = tryParseJson(payload) as { _id?: unknown; h?: unknown } | undefined;
+    if (document === undefined) throw this.damaged(file, 'holds a record that is not JSON');
     if (first) this.takeHead(file, document.h);
     if (document._id !== this.lastId + 1) throw this.damaged(file, `holds record ${String(document._id)} after record ${this.lastId}`);
     this.lastId += 1;

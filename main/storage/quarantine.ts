@@ -1,5 +1,6 @@
 import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
 import path from 'node:path';
+import { tryParseJson } from '../json';
 import { FOLDER_MODE, fileSize, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
@@ -19,12 +20,8 @@ export async function retire(folder: string, reason: string): Promise<void> {
 export async function readRetirement(folder: string): Promise<string | null> {
   const file = path.join(folder, RETIRED);
   if ((await fileSize(file)) === null) return null;
-  try {
-    return String((JSON.parse(await readFile(file, 'utf8')) as { reason?: unknown }).reason);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== undefined) throw error;
-    return 'the data in this folder were given up';
-  }
+  const marker = tryParseJson(await readFile(file, 'utf8')) as { reason?: unknown } | undefined;
+  return marker ? String(marker.reason) : 'the data in this folder were given up';
 }
 
 /**

@@ -6,7 +6,7 @@ import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 import { newerFormatError, StorageError } from './errors';
-import { FOLDER_MODE, readWhole, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, nullIfMissing, readWhole, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
 const FOLDER = 'snapshot';
@@ -107,14 +107,8 @@ export class SnapshotFolder {
 
   private async readPart(part: Manifest['parts'][number]): Promise<SnapshotPart> {
     const file = path.join(this.folder, part.file);
-    let bytes: Uint8Array;
-    try {
-      bytes = await readWhole(file);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') throw damaged(file);
-      throw error;
-    }
-    if (bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damaged(file);
+    const bytes = await readWhole(file).catch(nullIfMissing);
+    if (bytes === null || bytes.length !== part.bytes || crc32(bytes) !== part.crc) throw damaged(file);
     this.files.set(bytes, part);
     return { kind: part.kind, bytes };
   }

@@ -5,6 +5,7 @@ import { compareBallots, type Incarnation, type Slot, ZERO_BALLOT } from '../../
 import type { LedgerRecord } from '../../shared/domain/reserves';
 import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
+import { tryParseJson } from '../json';
 import type { JournalRecord, PersistedState } from '../log/journal';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn } from '../log/values';
@@ -428,13 +429,8 @@ async function writeMarker({ kiosk, uid, folder }: StoreOptions, incarnation: In
 async function readMarker(options: StoreOptions): Promise<Marker | null> {
   const file = path.join(options.folder, MARKER);
   if ((await fileSize(file)) === null) return null;
-  let owner: { kiosk?: unknown; uid?: unknown } & Origin;
-  try {
-    owner = JSON.parse(await readFile(file, 'utf8')) as typeof owner;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== undefined) throw error;
-    throw new StorageError('damaged', `the file ${file} is damaged`);
-  }
+  const owner = tryParseJson(await readFile(file, 'utf8')) as ({ kiosk?: unknown; uid?: unknown } & Origin) | undefined;
+  if (owner === undefined) throw new StorageError('damaged', `the file ${file} is damaged`);
   checkOwner(options, Number(owner.kiosk), String(owner.uid));
   return { origin: await checkOrigin(file, owner), hasAnchor: owner.anchor !== undefined };
 }

@@ -14,7 +14,7 @@ export const queryClient = new QueryClient({
     mutations: { networkMode: 'always', gcTime: 0 },
   },
 });
-// By default a result waits for a timer before it is drawn.
+// Render results at once. By default, TanStack Query defers them with a timer.
 notifyManager.setScheduler(queueMicrotask);
 
 /** The main process pushes the changes of these routes. */
@@ -74,7 +74,7 @@ export function followKiosk(): void {
   window.kiosk.onUpdate((route, update) => {
     const base = pushed.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;
-    // This patch was meant for the page before a reload.
+    // Ignore a patch to a result that the page received before it was reloaded.
     if (result === undefined) return;
     pushed.set(route, result);
     const before = cached('view');

@@ -1,4 +1,4 @@
-import { useCallback, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { call } from '../api/call';
 import { acknowledge } from '../features/useAction';
 import { useEffect } from '../ui/effects';
@@ -15,13 +15,10 @@ export interface ConsoleEntry {
   readonly ok: boolean;
 }
 
-export interface ConsoleLog {
-  readonly entries: readonly ConsoleEntry[];
-  run(line: string): void;
-}
+export type ConsoleLog = ReturnType<typeof useConsole>;
 
 /** Holds the console's commands and their output. They are kept while other screens are open, and several may run at once. */
-export function useConsole(visible: boolean): ConsoleLog {
+export function useConsole(visible: boolean) {
   const isVisible = useRef(visible);
   useEffect(() => {
     isVisible.current = visible;
@@ -31,7 +28,7 @@ export function useConsole(visible: boolean): ConsoleLog {
   }, [visible]);
   const [entries, setEntries] = useState<readonly ConsoleEntry[]>([]);
   const counter = useRef(0);
-  const run = useCallback(async (line: string) => {
+  const run = async (line: string) => {
     counter.current += 1;
     const key = counter.current;
     const end = (text: string, ok: boolean) =>
@@ -45,6 +42,6 @@ export function useConsole(visible: boolean): ConsoleLog {
     } catch (error) {
       end(toDisplayError(error).format(), false);
     }
-  }, []);
+  };
   return { entries, run };
 }

@@ -28,7 +28,7 @@ export function Toast() {
     show = setOutcome;
     popover.current?.togglePopover(outcome !== null);
     const hide = (click: MouseEvent) => {
-      // The second tap of a double tap comes before anybody has read it.
+      // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
       if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setOutcome(null);
     };
     document.addEventListener('click', hide, true);

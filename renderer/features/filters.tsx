@@ -19,7 +19,7 @@ export function eventOptions(events: readonly EventState[]): readonly Option[] {
   return byDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
-/** The period that is shown. */
+/** The periods by which sales and reports can be filtered. */
 export const PERIOD_KINDS = ['today', 'yesterday', 'day', 'all'] as const;
 export type PeriodKind = (typeof PERIOD_KINDS)[number];
 
@@ -41,7 +41,7 @@ export function resolvePeriod({ span, date }: Period, now: number, timeZone: str
   return dayRange(now, timeZone, span === 'today' ? 0 : 1);
 }
 
-/** The selected day. */
+/** The input for the date of the period `day`. */
 export function DayField({ time, timeZone, onTime }: { time: Period; timeZone: string; onTime: (time: Period) => void }) {
   return (
     <DateField type="date" label={messages.sales.day} timeZone={timeZone} value={time.date} onValue={(date) => onTime({ ...time, date })} />

@@ -11,7 +11,7 @@ export function isOnline({ chosen }: KioskOnScreen): boolean {
   return chosen !== null;
 }
 
-/** Whether a kiosk has the entry of this slot, by its own last message. */
+/** Returns whether a kiosk has committed this slot, according to its last heartbeat. */
 export function replicationState({ chosen }: KioskOnScreen, slot: Slot): 'has' | 'behind' | 'away' {
   if (chosen === null) return 'away';
   return chosen >= slot ? 'has' : 'behind';

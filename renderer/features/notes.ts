@@ -1,6 +1,6 @@
 import type { Note } from '../../shared/domain/reserves';
 
-/** The most important kind is first. */
+/** The kinds of notes by importance; the most important has the lowest number. */
 const RANK: Readonly<Record<Note['kind'], number>> = {
   sold_twice: 0,
   event_lost: 1,

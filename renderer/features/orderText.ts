@@ -28,7 +28,7 @@ export function orderText(
   );
 }
 
-/** The items of a sale. */
+/** Describes the items of a sale, in the same form as `orderText`. */
 export function soldText(
   items: readonly { readonly eventName: string; readonly categoryName: string; readonly tickets: readonly number[] }[],
 ): string {
@@ -44,7 +44,7 @@ export function saleText(sale: string, items: readonly { readonly event: string 
     : messages.openSales.sale(sale, ticketRanges(tickets), tickets.length);
 }
 
-/** Whether these belong to several events. */
+/** Reports whether the items are for more than one event. */
 export function severalEvents(items: readonly { readonly event: string }[]): boolean {
   return items.some(({ event }) => event !== items[0]?.event);
 }

@@ -4,8 +4,8 @@ import { isInProgress, needsClerk, type PrintJobView, type PrintReason } from '.
 export type PrintStage = 'ready' | 'under_way' | 'look' | 'printed' | 'trouble';
 
 /**
- * The common state of the ordered jobs. A missing job was dealt with by a clerk, or its sale was undone.
- * @param ordered number of ordered jobs
+ * Summarizes the jobs of a print request. A job that has left the queue counts as finished: a clerk has resolved it, or its sale was undone.
+ * @param ordered how many jobs the request created
  */
 export function printStage(jobs: readonly PrintJobView[], ordered: number): PrintStage {
   if (ordered === 0) return 'ready';

@@ -7,7 +7,7 @@ const LOW_SHARE = 0.1;
 
 export type Stock = 'plenty' | 'low' | 'sold_out' | 'closed';
 
-/** The state of an event's pool for the clerk. */
+/** Classifies an event's remaining tickets for display. */
 export function stockLevel({ remaining, capacity, open }: Pick<EventState, 'remaining' | 'capacity' | 'open'>): Stock {
   if (!open) return 'closed';
   if (remaining === 0) return 'sold_out';

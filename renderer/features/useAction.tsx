@@ -11,7 +11,7 @@ import { useEffect } from '../ui/effects';
 import { type DisplayError, refusalError } from '../ui/errors';
 import { ApprovalDialog } from './ApprovalDialog';
 
-/** A request whose outcome a component is waiting to show. */
+/** A request for which a component is waiting, in order to show its outcome. */
 interface Watch {
   readonly id: string;
   /** The hook that waits for it; null once the outcome is shown. */

@@ -38,7 +38,7 @@ import { Rail } from './Rail';
 import { type Screen, screensFor } from './screens';
 
 const loadOtherScreens = () => import('./OtherScreen');
-/** All screens except the first one. */
+/** All screens except Sell. They are loaded later, so that the window opens faster. */
 const OtherScreen = lazy(async () => ({ default: (await loadOtherScreens()).OtherScreen }));
 
 /** How often the page asks why the kiosk can't start. */

@@ -19,7 +19,7 @@ import { ClerkMenu } from './ClerkMenu';
 import { NoticeLines } from './NoticeRows';
 import { hasNoClerks, type NoticeItem } from './notices';
 
-/** Interval for updating the minutes. */
+/** How often the clock in the header is updated. */
 const CLOCK_MS = 5_000;
 
 interface HeaderProps {

@@ -37,14 +37,14 @@ interface RailProps {
   readonly screens: readonly Screen[];
   readonly screen: Screen | undefined;
   readonly onScreen: (screen: Screen) => void;
-  /** Below the screens. */
+  /** Shown below the tabs. */
   readonly children: ReactNode;
 }
 
 /** Buttons for all screens. */
 export function Rail({ kiosk, screens, screen, onScreen, children }: RailProps) {
   const tabs = useRef<HTMLElement>(null);
-  // On low screens the list scrolls: keep the current screen visible.
+  // In a short window the list scrolls, so keep the current tab visible.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the screen changes
   useEffect(() => {
     tabs.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });

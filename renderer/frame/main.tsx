@@ -33,7 +33,7 @@ import '../log/log.css';
 import '../console/console.css';
 import './print.css';
 
-/** The kiosk answers once it has read its log. With a long log this takes a while. */
+/** If the kiosk has not responded after this time, for example because it is reading a long log, the page shows a notice. */
 const LOADING_AFTER_MS = 400;
 
 async function start(): Promise<void> {
@@ -42,7 +42,7 @@ async function start(): Promise<void> {
   // Without the preload script the page can't do anything.
   if (!('kiosk' in window)) return root.render(<Notice kind="problem" title={messages.state.noBridge} />);
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
-  // Text would move if the font came after it.
+  // Load the font before the first render, so that the layout does not shift.
   const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
   followKiosk();
   await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), font]);

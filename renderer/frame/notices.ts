@@ -132,7 +132,7 @@ const SHOWN_MS = 30_000;
 
 type Report = NonNullable<OwnReserve['reported']>;
 
-/** Marks a dismissed report in the session storage, which outlasts a reload. A report that has grown is new. */
+/** The key that marks a report as dismissed in the session storage, which survives a reload. It changes when the report grows. */
 const seenKey = ({ reserve, sales, notes }: Report) => `reported ${reserve} ${sales} ${notes.length}`;
 
 /**

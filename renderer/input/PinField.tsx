@@ -19,11 +19,11 @@ interface PinFieldProps {
 /** A hidden PIN, typed by touch or keyboard. */
 export function PinField({ label, pin, onPin, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
-  // A dialog focuses the element with this mark, or else its first field.
+  // A dialog focuses the element that has this attribute, or else its first field.
   useLayoutEffect(() => {
     input.current?.toggleAttribute('autofocus', focused);
   }, [focused]);
-  // After a wrong PIN, type it again.
+  // Restore the focus after a wrong PIN, so that the clerk can type it again.
   useEffect(() => {
     if (focused && !disabled) input.current?.focus();
   }, [focused, disabled]);

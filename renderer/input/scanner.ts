@@ -3,7 +3,7 @@ import { CODE_PREFIX } from '../../shared/domain/codes';
 
 /** A scanner types a key every few milliseconds. A person is slower. */
 const PAUSE_MS = 300;
-/** Orders are never longer. The shortest barcodes have eight digits. */
+/** A quantity never has more digits than this, so a longer number must come from a scanner. */
 const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 /** The longest average pause between the keys of a ticket code that still counts as a scan. */
 const PREFIX_PAUSE_MS = 100;
@@ -15,7 +15,7 @@ const CODE_PAUSE_MS = 1_000;
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'timeStamp'>;
 
-/** The letter or digit that is printed on a key of a US keyboard, whatever the layout makes of it; empty for other keys. */
+/** Returns the letter or digit that this physical key has on a US keyboard, or an empty string for any other key. */
 function usKeyLabel({ key, code }: Key): string {
   return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
 }
@@ -49,11 +49,11 @@ export interface Scan {
   readonly at: number;
   /** When the last characters were typed, as many as the shortest barcode has. */
   readonly times: readonly number[];
-  /** Only a scanner types so fast. */
+  /** True if the keys came faster than a person can type. */
   readonly fast: boolean;
-  /** By the keys of a US keyboard. */
+  /** The input, interpreted with the US keyboard layout. */
   readonly keys: string;
-  /** By the machine's layout. */
+  /** The input, interpreted with the machine's keyboard layout. */
   readonly text: string;
 }
 
@@ -71,7 +71,7 @@ export function trackScan(before: Scan, key: Key): Scan {
   return { at, times, fast: fast || isFast, keys, text };
 }
 
-/** Whether this is a ticket's code, at least its beginning. */
+/** Reports whether a scan begins like a ticket code. */
 export function isTicket({ fast, keys, text }: Scan): boolean {
   return fast && hasPrefix(keys, text);
 }

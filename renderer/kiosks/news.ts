@@ -5,7 +5,7 @@ import { siteTime } from '../api/clock';
 import { isMember, isOnline } from '../features/members';
 import { useEffect } from '../ui/effects';
 
-/** As many as fit beside the picture of the mesh. */
+/** The number of items that fit beside the diagram of the links. */
 const NEWS_MAX = 5;
 
 /** A change in a kiosk's connection, membership or leadership, as seen by this kiosk. */
@@ -16,14 +16,14 @@ export interface News {
   readonly at: number;
 }
 
-/** What happened between two views, causes first. */
+/** Lists the changes between two views. Connections come first, because they cause the other changes. */
 export function newsBetween(before: readonly KioskOnScreen[], after: readonly KioskOnScreen[], at: number): readonly News[] {
   const where = (kind: News['kind'], holds: (kiosk: KioskOnScreen) => boolean, from: typeof before, to: typeof after) =>
     to.filter((kiosk) => holds(kiosk) && !from.some((old) => old.id === kiosk.id && holds(old))).map(({ id }) => ({ kind, kiosk: id, at }));
   return [
     ...where('offline', isOnline, after, before),
     ...where('online', isOnline, before, after),
-    // Members that a new kiosk hears of for the first time have not just joined.
+    // When a new kiosk first learns the members, do not report that they have joined.
     ...(before.some((kiosk) => isMember(kiosk) && (!kiosk.self || kiosk.leader)) ? where('joined', isMember, before, after) : []),
     ...where('removed', isMember, after, before),
     ...where('leader', ({ leader }) => leader, before, after),

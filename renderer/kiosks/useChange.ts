@@ -57,20 +57,13 @@ export function listSteps(progress: ProgressResponse | null): readonly ChangeSte
   });
 }
 
-export interface ChangeController {
-  readonly state: ChangeState;
-  run(request: ChangeRequest): void;
-  /** Withdraws a pending change. */
-  withdraw(requestId: string): void;
-  /** An input error. */
-  refuse(message: string): void;
-}
+export type ChangeController = ReturnType<typeof useChange>;
 
 /**
  * Membership changes, one at a time. Their progress is kept while other screens are open.
  * @param visible the Kiosks screen is open; otherwise the outcome is shown as a toast
  */
-export function useChange(visible: boolean): ChangeController {
+export function useChange(visible: boolean) {
   const [state, setState] = useState<ChangeState>({ kind: 'none' });
   const change = useAction();
   const withdrawal = useAction();
@@ -83,18 +76,20 @@ export function useChange(visible: boolean): ChangeController {
   const { progress = null, cancelling = false } = change.delayed ?? {};
   return {
     state: state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state,
-    async run(request) {
+    async run(request: ChangeRequest) {
       if (change.busy) return;
       const id = newRequestId();
       setState({ kind: 'working', request, id, progress: null, withdrawing: false });
       const response = await change.run({ ...request, id });
       setState(response === null ? { kind: 'none' } : afterResponse(request, response));
     },
-    async withdraw(target) {
+    /** Withdraws the pending change with this request id. */
+    async withdraw(target: string) {
       const response = await withdrawal.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));
     },
-    refuse: (message) => setState({ kind: 'refused', refusal: { message } }),
+    /** Shows an error in the clerk's input. */
+    refuse: (message: string) => setState({ kind: 'refused', refusal: { message } }),
   };
 }
 

@@ -23,10 +23,10 @@ import type { Freshness } from './useFreshness';
 import { type LogShape, useLog } from './useLog';
 import { useLogFilter } from './useLogFilter';
 
-/** Height of a row. The style sheet has the same. */
+/** The height of a row. It must match `.log-row` in log.css. */
 const ROW_PX = 64;
 const OVERSCAN = 4;
-/** Matches that a filter loads beyond the visible ones. */
+/** How many matching entries a filter loads beyond the visible ones. */
 const FILTER_AHEAD = 100;
 const COLUMNS = ['slot', 'ballot', 'kiosk', 'what'] as const;
 

@@ -9,7 +9,7 @@ const PAGE = 25;
 /** A page that was scrolled out of sight is kept this long. */
 const KEPT_MS = 10_000;
 
-/** What the pages that were loaded so far say about the rows of the list. */
+/** The layout of the list, as far as it is known from the pages loaded so far. */
 export interface LogShape {
   /** First slot of this kiosk's log. */
   readonly firstSlot: Slot;

@@ -69,16 +69,8 @@ function namedEvents(command: LoggedCommand): readonly { readonly event: string 
 /** Most entries per request. */
 const PAGE = 500;
 
-export interface LogFilter {
-  readonly scan: Scan | null;
-  readonly error: Error | null;
-  /** Whether more has to be loaded to have `rows` matches and reach slot `until`. */
-  readonly searching: boolean;
-  retry(): void;
-}
-
-/** Finds the log entries of an event, newest first, and loads only as many as are visible. */
-export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, rows: number, until: Slot): LogFilter {
+/** Finds an event's log entries, newest first. It is `searching` until it has `rows` matches and has reached slot `until`. */
+export function useLogFilter(event: string | null, applied: Slot, firstSlot: Slot, rows: number, until: Slot) {
   const [scan, setScan] = useState<Scan | null>(null);
   const current = event === null ? null : scan?.event === event ? scan : startScan(event, applied);
   const next = current && nextRange(current, applied, firstSlot, PAGE, rows, until);

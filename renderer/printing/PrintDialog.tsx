@@ -46,7 +46,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   const [picked, setPicked] = useState<PrintChoice | null>(null);
   const { printer, paper } = picked !== null && queue.printers.some(({ name }) => name === picked.printer) ? picked : queue.choice;
   const [ids, setIds] = useState<readonly string[]>([]);
-  /** The previews at the time of the order. Later ones would show the next copy. */
+  /** The previews as they were when Print was tapped. Fresh ones would already show the next copy number. */
   const [ordered, setOrdered] = useState<ReadonlyMap<string, string>>(new Map());
   const [refusal, setError] = useState<DisplayError | null>(null);
   const action = useRef<HTMLButtonElement>(null);
@@ -67,7 +67,7 @@ export function PrintDialog({ sale, queue, onClose }: PrintDialogProps) {
   });
   const tickets = previews.data ?? null;
   const error = refusal ?? (previews.error && toDisplayError(previews.error));
-  // Enter first prints, then closes. The focus is on that button.
+  // Keep the focus on the main button, so that Enter first prints and then closes the dialog.
   // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes
   useLayoutEffect(() => {
     action.current?.focus();
@@ -179,7 +179,7 @@ function toPrinterOption(printer: PrinterView) {
   return { value: name ?? FOLDER, label: printerName(printer) + problem };
 }
 
-/** The selected tickets: those not printed yet, or all if all were printed, changed by the clerk. */
+/** Returns the selected tickets. Unless the clerk has chosen otherwise, these are the unprinted ones, or all if none is unprinted. */
 function selectedTickets(tickets: readonly TicketDocument[], touched: ReadonlyMap<string, boolean>): readonly TicketDocument[] {
   const all = tickets.every(({ onPaper }) => onPaper);
   return tickets.filter((ticket) => touched.get(ticketKey(ticket)) ?? (all || !ticket.onPaper));

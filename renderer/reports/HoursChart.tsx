@@ -10,7 +10,7 @@ import { formatMoney } from '../ui/format';
 import { type Bars, tickTexts, toBars } from './hours';
 
 const HEIGHT_PX = 220;
-/** Fits an A4 page. */
+/** The width of the printed chart, which fits an A4 page. */
 const PAPER_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;

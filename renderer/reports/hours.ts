@@ -3,7 +3,7 @@ import { dayRange } from '../../shared/domain/day';
 
 const MS_PER_HOUR = 3_600_000;
 const MS_PER_SECOND = 1_000;
-/** Fewest bars in a chart. Empty ones are added. */
+/** A chart is padded with empty bars to at least this many. */
 const SHOWN_MIN = 6;
 /** With more hours than this, each bar is a day. */
 const HOURLY_MAX = 96;
@@ -13,7 +13,7 @@ export interface Bars {
   /** Start of each hour or day, in seconds since 1970. */
   readonly from: number[];
   readonly tickets: number[];
-  /** Cents. */
+  /** The revenue of each bar, in cents. */
   readonly cents: number[];
 }
 

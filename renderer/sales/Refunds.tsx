@@ -13,7 +13,7 @@ import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
-/** What is left to refund of cancelled events: a line with totals, and the list behind it. Nothing if there is none. */
+/** Shows the totals of the refunds that are due for cancelled events, with a button that lists them. It is hidden if none are due. */
 export function Refunds({ view }: { view: KioskView }) {
   const [listed, setListed] = useState(false);
   const due = useRefunds(view);

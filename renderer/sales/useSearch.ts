@@ -9,7 +9,7 @@ import { useEffect } from '../ui/effects';
 /** Pause in typing before the search starts. */
 const TYPING_MS = 120;
 const PAGE = 60;
-/** A list that nobody touches grows by at most this many new sales. Then its oldest rows drop out. */
+/** An open list grows by at most this many new sales. After that, its oldest rows are dropped. */
 const GROWTH_MAX = 300;
 
 export type SearchFilter = Omit<SearchQuery, 'before' | 'until' | 'limit'>;
@@ -80,7 +80,7 @@ export function singleMatch(found: readonly SaleView[] | null, text: string): Sa
  * for example because it was just voided, stays until the search text changes.
  */
 export function shownSale(chosen: Chosen | null, found: readonly SaleView[] | null, text: string): SaleView | null {
-  // The newer list has later prints and voids.
+  // Prefer the sale from the latest results, which reflects recent prints and refunds.
   const newer = found?.find(({ sale }) => sale === chosen?.sale.sale);
   if (newer !== undefined) return newer;
   return chosen !== null && chosen.text === text ? chosen.sale : null;

@@ -5,7 +5,7 @@ import { useLayoutEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 
 interface ChargeDialogProps {
-  /** Cents. */
+  /** The amount to charge, in cents. */
   readonly amount: number;
   readonly currency: string;
   /** Why this sale may be refused. */
@@ -17,7 +17,7 @@ interface ChargeDialogProps {
 /** The terminal is not connected to the kiosk, so the clerk says whether it has approved the payment. */
 export function ChargeDialog({ amount, currency, warning, onApproved, onClose }: ChargeDialogProps) {
   const text = useRef<HTMLParagraphElement>(null);
-  // Enter must neither sell nor go back: the clerk may press it once too often.
+  // Focus the text rather than a button, so that an extra press of Enter neither approves nor declines the payment.
   useLayoutEffect(() => {
     text.current?.focus();
   }, []);

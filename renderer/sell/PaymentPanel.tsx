@@ -8,7 +8,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
 import { cashPart, likelyCash, type Tender } from './tender';
 
-/** Number of notes in a row next to "exact" and "other", by the length of the longest one. */
+/** How many banknote buttons fit between "exact" and "other", depending on the length of the longest label. */
 const NOTES_SHOWN = [
   { letters: 6, notes: 3 },
   { letters: 8, notes: 2 },
@@ -26,7 +26,7 @@ interface PaymentPanelProps {
 /** How the customer pays, and the cash given. The card terminal is not connected to the kiosk. */
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
   const [typing, setTyping] = useState(false);
-  // An empty cart shows the smallest notes, so that the row has no holes.
+  // An empty cart shows the smallest notes, so that the row has no gaps.
   const likely = likelyCash(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
   const letters = Math.max(...likely.map((note) => formatMoney(note, currency, true).length));
   const room = NOTES_SHOWN.find((shown) => letters <= shown.letters)?.notes ?? 1;

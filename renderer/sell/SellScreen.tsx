@@ -98,7 +98,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   /** The quantity before the digits that are being typed. */
   const ordered = useRef(quantity);
 
-  // Keys work as soon as the screen is visible.
+  // A layout effect, so that the keys work from the first frame.
   useLayoutEffect(() => {
     const onKey = (key: KeyboardEvent) => {
       // An open dialog gets the keys.
@@ -181,7 +181,7 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
             chosen={{ event: event?.id, category: category?.id }}
             onChoose={order.chooseLine}
             onCart={(next) => {
-              // The last sale must not come back: it would look as if this cart was sold.
+              // Do not show the previous sale again, or it would look as if this cart had been sold.
               if (next.length === 0) sale.dismiss();
               order.setCart(next);
             }}

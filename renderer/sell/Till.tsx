@@ -17,7 +17,7 @@ interface TillProps {
   readonly order: OrderEditor;
   readonly events: readonly EventState[];
   readonly currency: string;
-  /** Cents. */
+  /** The total of the cart, in cents. */
   readonly total: number;
   readonly disabledReason: DisabledReason | null;
   /** A warning about tickets at kiosks that are cut off. */

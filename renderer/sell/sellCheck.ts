@@ -25,7 +25,7 @@ export type DisabledReason =
   /** The clerk has not seen yet that the last sale was refused. */
   | 'unseen'
   | Exclude<SellingStatus, 'selling' | 'offline'>
-  /** The reserve can't sell this. */
+  /** The kiosk is offline, and its reserve can't serve this cart. */
   | 'none_here'
   | 'few_here'
   | 'hold_offline'
@@ -35,7 +35,7 @@ export type DisabledReason =
   | 'closed'
   | 'not_for_sale'
   | 'no_event'
-  /** The clerk has to confirm it. */
+  /** A price has changed, and the clerk has to confirm the new total. */
   | 'new_price'
   | 'no_quantity'
   | 'too_many'
@@ -113,7 +113,7 @@ export function tileWarning(view: KioskView, event: EventState): string | null {
   return canBeSold(event) && stockLevel(withoutUnreachable(view, event)) !== 'plenty' ? unreachableText(view, event) : null;
 }
 
-/** The warning for a cart that needs such tickets; null for any other. */
+/** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function cartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
   const reachable = events.map((event) => withoutUnreachable(view, event));
   const short = findShortage(cart, reachable);

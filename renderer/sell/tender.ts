@@ -18,7 +18,7 @@ export function isShort(tender: Tender, due: number): boolean {
   return tender.kind === 'cash' && tender.given !== null && tender.given < due;
 }
 
-/** The part in cash; 0 for none. The cart may have become cheaper than it. */
+/** Returns the cash part of a split payment in cents. It is 0 if there is none, or if the total no longer exceeds it. */
 export function cashPart(tender: Tender, total: number): number {
   return tender.kind === 'card' && tender.cash < total ? tender.cash : 0;
 }

@@ -9,38 +9,14 @@ import { canBeSold, eventsOnSale } from '../features/stock';
 import { useEffect } from '../ui/effects';
 import { type Cart, lineQuantity, withLine } from './cart';
 import type { Quantity } from './quantity';
-import { EXACT_CASH, type Tender } from './tender';
+import { EXACT_CASH } from './tender';
 
 const MS_PER_MINUTE = 60_000;
 /** Each sale defaults to the next event if it starts within this time. */
 const SOON_MS = 24 * 60 * MS_PER_MINUTE;
 
 /** The cart, and the line that is being edited. */
-export interface OrderEditor {
-  /** The events to sell, the next one first. */
-  readonly events: readonly EventState[];
-  /** Null if there are no events. */
-  readonly event: EventState | null;
-  readonly category: EventState['categories'][number] | null;
-  /** Number of tickets in the selected category. */
-  readonly quantity: Quantity;
-  readonly cart: Cart;
-  chooseEvent(id: string): void;
-  chooseCategory(id: string): void;
-  chooseLine(event: string, category: string): void;
-  setQuantity(change: (old: Quantity) => Quantity): void;
-  /** The selected payment. */
-  readonly tender: Tender;
-  setTender(tender: Tender): void;
-  /** Replaces the cart, for example by a refused one. An empty one starts the next sale. */
-  setCart(cart: Cart, hold?: string): void;
-  /** The hold that the tickets in the cart come from; null for none. */
-  readonly hold: Hold | null;
-  /** The cart was filled from a hold that has since been sold, been released or expired. */
-  readonly holdEnded: boolean;
-  /** Adds all tickets of a hold to the cart. Those of another hold are put back. */
-  takeHold(event: EventState, hold: Hold): void;
-}
+export type OrderEditor = ReturnType<typeof useOrder>;
 
 interface Chosen {
   readonly event: string;
@@ -49,7 +25,7 @@ interface Chosen {
 }
 
 /** The cart. It is kept while other screens are open, and by the main process during a reload. */
-export function useOrder(all: readonly EventState[]): OrderEditor {
+export function useOrder(all: readonly EventState[]) {
   const now = useNow(MS_PER_MINUTE);
   const events = eventsOnSale(all, now);
   const [cart, setCart] = useState<Cart>(() => savedTill().cart);
@@ -82,25 +58,30 @@ export function useOrder(all: readonly EventState[]): OrderEditor {
   const quantity: Quantity =
     event === null || category === null ? { value: 0, typing } : { value: lineQuantity(cart, event.id, category.id), typing };
   return {
+    /** The events to sell, the next one first. */
     events,
     event,
     category,
+    /** The number of tickets in the selected category. */
     quantity,
     cart,
     tender,
     setTender,
-    chooseEvent: (id) => choose({ event: id, category: null }),
-    chooseCategory: (id) => event !== null && choose({ event: event.id, category: id }),
-    chooseLine: (line, of) => choose({ event: line, category: of }),
-    setQuantity: (change) => {
+    chooseEvent: (id: string) => choose({ event: id, category: null }),
+    chooseCategory: (id: string) => event !== null && choose({ event: event.id, category: id }),
+    chooseLine: (line: string, of: string) => choose({ event: line, category: of }),
+    setQuantity: (change: (old: Quantity) => Quantity) => {
       if (event === null || category === null) return;
       const next = change(quantity);
       setTyping(next.typing);
       put(withLine(cart, { event: event.id, category: category.id, price: category.price }, next.value), held?.hold.id);
     },
+    /** The hold that the tickets in the cart come from, or null. */
     hold: held?.hold ?? null,
+    /** True if the cart was filled from a hold that has since been sold, been released or expired. */
     holdEnded: heldBy !== null && held === null,
-    takeHold: ({ id, categories }, hold) => {
+    /** Adds all tickets of a hold to the cart. If the cart was filled from another hold, it is emptied first. */
+    takeHold: ({ id, categories }: EventState, hold: Hold) => {
       const { id: category, price } = categories[0]!;
       choose({ event: id, category: null });
       if (held?.hold.id === hold.id) return;
@@ -110,11 +91,12 @@ export function useOrder(all: readonly EventState[]): OrderEditor {
       setHeldBy(hold.id);
       setTender(EXACT_CASH);
     },
-    setCart: (next, hold) => {
+    /** Replaces the cart, for example by a refused one. An empty one starts the next sale. */
+    setCart: (next: Cart, hold?: string) => {
       setTyping(false);
       put(next, hold ?? held?.hold.id);
       if (next.length > 0) return;
-      // The next customer must not get the last one's payment, child's price or match by mistake.
+      // Reset the payment, the category and the event, so that they do not carry over to the next customer.
       setTender(EXACT_CASH);
       const first = preset?.starts !== undefined && Date.parse(preset.starts) <= now + SOON_MS ? preset : event;
       if (first !== null) choose({ event: first.id, category: null });

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskOnScreen, KioskView, SaleView } from '../../shared/api/service';
 import type { Order, PendingSale } from '../../shared/api/till';
@@ -25,13 +25,13 @@ type Sold = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'total' | 
 export type SaleState =
   | { readonly kind: 'idle' }
   | { readonly kind: 'selling'; readonly pending: PendingSale }
-  /** It may be sold. The kiosk asks again until the log answers. */
+  /** The outcome is unknown. The kiosk retries until the log responds. */
   | { readonly kind: 'checking'; readonly pending: PendingSale }
   /** The clerk has cancelled it. It may still be sold until the log has answered. */
   | { readonly kind: 'cancelling'; readonly pending: PendingSale }
   /** The log says that it was not and never will be sold. */
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
-  /** fresh: just sold, so its tickets are to be printed. False after a reload. */
+  /** `fresh` means that the sale has just been made, so its tickets should be printed. It is false after a reload. */
   | { readonly kind: 'sold'; readonly sold: Sold; readonly fresh: boolean; readonly printed: boolean }
   /** The last sale, after it was refunded. */
   | { readonly kind: 'undone'; readonly sold: Sold }
@@ -76,7 +76,7 @@ export function toSold({ sale, slot, items, payment, unreported }: SaleView): So
     slot,
     ...(unreported ? { unreported } : {}),
     total: left.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
-    // The change was for all tickets.
+    // The change applied to the whole sale, so hide it after a partial refund.
     payment:
       left.length === items.length && left.every(({ tickets }, index) => tickets.length === items[index]!.tickets.length)
         ? payment
@@ -104,29 +104,13 @@ export function canBegin(state: SaleState): boolean {
   return toPendingSale(state) === null;
 }
 
-export interface Sale {
-  readonly state: SaleState;
-  /** The kiosks that have reported the last sale, also if they are offline now. */
-  readonly agreed: readonly KioskId[];
-  begin(order: Order): void;
-  /** Cancels the sale in progress. The log decides whether it was sold. */
-  cancelSale(): void;
-  dismiss(): void;
-  /** A refusal came while the next order was typed. It stays until the clerk has seen it. */
-  readonly unseen: boolean;
-  /** The last sale was undone here, so this clerk gives the money back. */
-  readonly undoneHere: boolean;
-  /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
-  undo(sale: string): Promise<boolean>;
-  /** The dialog that shows "Checking" while an undo is delayed. */
-  readonly dialog: ReactNode;
-}
+export type Sale = ReturnType<typeof useSale>;
 
 /**
  * The current sale: one at a time per window. After a reload it continues.
  * @param ordering the next order is being typed
  */
-export function useSale(view: KioskView, ordering: boolean): Sale {
+export function useSale(view: KioskView, ordering: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumed, last }] = useState(savedTill);
   /** Null at first, unless a sale is resumed. While it is null, the last sale from before the reload or lock is looked up. */
@@ -183,21 +167,27 @@ export function useSale(view: KioskView, ordering: boolean): Sale {
   shown.current = 'sold' in state && !ordering ? state.sold.sale : undefined;
   return {
     state,
+    /** The kiosks that have reported the last sale, even if they are offline now. */
     agreed: useAgreed(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
+    /** True if a refusal came while the next order was being typed. It stays until the clerk has seen it. */
     unseen: unseen === state,
+    /** True if the last sale was undone here, so that this clerk gives the money back. */
     undoneHere: state.kind === 'undone' && state.sold.sale === undone,
+    /** The dialog that shows "Checking" while an undo is delayed. */
     dialog: refund.dialog,
-    begin(order) {
+    begin(order: Order) {
       // A second tap before the screen has changed must not sell again.
       if (savedTill().pending === null) void sell({ id: newRequestId(), order });
     },
+    /** Cancels the sale in progress. The log decides whether it was sold. */
     async cancelSale() {
       if (state.kind !== 'checking') return;
       const response = await cancel.run({ op: 'cancel', target: state.pending.id });
       if (response?.ok === false) toast(refusalError(response));
     },
     dismiss: () => canBegin(state) && enter({ kind: 'idle' }),
-    async undo(sale) {
+    /** Undoes a sale without a reason. Resolves with true if that was not possible and the refund dialog should open. */
+    async undo(sale: string) {
       // Offline, the refund dialog explains that this has to wait.
       if (isOffline(view)) return true;
       const response = await refund.run({ op: 'void', sale, undo: true });

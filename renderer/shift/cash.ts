@@ -1,6 +1,6 @@
 import { parseMoney } from '../../shared/domain/money';
 
-/** Notes and coins, the largest first. What is missing can be counted as another amount. */
+/** Notes and coins, the largest first. Any that are not listed can be entered as "other amount". */
 const PIECES: Readonly<Record<string, string>> = {
   AUD: '100 50 20 10 5 2 1 0.50 0.20 0.10 0.05',
   CAD: '100 50 20 10 5 2 1 0.25 0.10 0.05',

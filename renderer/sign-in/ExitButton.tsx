@@ -70,7 +70,7 @@ export function ExitButton({ view: { session }, className }: ExitButtonProps) {
   );
 }
 
-/** Without clerks there is no PIN. */
+/** A site without clerks has no PINs, so this only asks for confirmation. */
 function ConfirmDialog({ onEnd }: { onEnd: (response: Response | null) => void }) {
   const leave = async () => onEnd(await send(STOP));
   return (

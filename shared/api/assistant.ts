@@ -13,7 +13,7 @@ export const installChoicesSchema = z.strictObject({
   printsAtOnce: z.boolean(),
   startAtLogin: z.boolean(),
   language: settingsSchema.shape.language,
-  /** Null is "PDF to a folder". */
+  /** The name of the printer, or null for "PDF to a folder". */
   printer: z.string().max(200).nullable(),
 });
 

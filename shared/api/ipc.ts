@@ -7,7 +7,7 @@ import type { SaleRef } from './service';
 export const CALL_CHANNEL = 'kiosk:call';
 export const UPDATE_CHANNEL = 'kiosk:update';
 
-/** Something that a page can ask the main process for. */
+/** A function of the main process that a page can call. */
 export interface Route<Argument = never, Result = unknown> {
   /** Who may call it. This may depend on the argument. */
   readonly access: Access | ((argument: Argument) => Access);
@@ -65,7 +65,7 @@ export interface ConsoleOutput {
   /** The text that the command-line client prints. */
   readonly text: string;
   readonly ok: boolean;
-  /** Set if the line was a change. */
+  /** Set if the command changes the state of the site. */
   readonly requestId?: string | undefined;
 }
 
@@ -78,6 +78,6 @@ export interface Exported {
 
 /** An unprinted sale of another kiosk. */
 export interface ElsewhereSale extends SaleRef {
-  /** Its kiosk is not reachable from here. */
+  /** True if the kiosk that made the sale is unreachable. */
   readonly away: boolean;
 }

@@ -13,9 +13,9 @@ export type PrintState = 'queued' | 'rendering' | 'submitted' | 'printing' | 'do
 export type PrintReason =
   /** The log refused the claim. The detail says why. */
   | 'refused'
-  /** It waits for a majority, to be claimed. */
+  /** It can't be claimed in the log until there is a majority. */
   | 'no_majority'
-  /** The page could not be made. */
+  /** The page could not be rendered. */
   | 'not_rendered'
   /** The file could not be written. */
   | 'not_written'
@@ -36,7 +36,7 @@ export type PrintReason =
 export const PRINTER_STATES = ['ready', 'untold', 'out_of_paper', 'stopped', 'unreachable', 'none'] as const;
 export type PrinterState = (typeof PRINTER_STATES)[number];
 
-/** ticket: 80 x 127 mm, one job per ticket. a4: four tickets on a page. */
+/** `ticket` is 80 x 127 mm, with one job per ticket. `a4` has four tickets on a page. */
 export const PAPERS = ['ticket', 'a4'] as const;
 export type Paper = (typeof PAPERS)[number];
 
@@ -69,9 +69,9 @@ export interface PrintJobView {
   readonly id: string;
   readonly kind: 'tickets' | 'receipt';
   readonly sale: string;
-  /** Who claims the tickets. */
+  /** The clerk in whose name the tickets are claimed. */
   readonly clerk: string;
-  /** One ticket on ticket paper, otherwise those of a page or file. Empty for a receipt. */
+  /** The tickets of one A4 page or PDF file, or a single ticket on ticket paper. It is empty for a receipt. */
   readonly tickets: readonly PrintedTicket[];
   /** For a receipt: 0 is the original, n is COPY n. */
   readonly copy: number | null;
@@ -88,7 +88,7 @@ export interface PrintJobView {
   readonly at: number;
 }
 
-/** This kiosk's default printer and paper. Kept over restarts. */
+/** This kiosk's default printer and paper. They survive a restart. */
 export interface PrintChoice {
   readonly printer: string | null;
   readonly paper: Paper;
@@ -112,7 +112,7 @@ export interface PrintQueueView {
   readonly choice: PrintChoice;
 }
 
-/** This kiosk's printer, for the other kiosks. */
+/** Returns what other kiosks are told about this kiosk's printer. */
 export function chosenPrinter({ printers, choice }: PrintQueueView): ChosenPrinter {
   const chosen = printers.find(({ name }) => name === choice.printer);
   return { label: choice.printer === null ? null : (chosen?.label ?? choice.printer), state: chosen?.state ?? 'none' };

@@ -8,7 +8,7 @@ export interface SessionView {
   /**
    * - set_up: the site has no clerks yet. Everybody is the operator, and can create the first manager.
    * - signed_out: nobody is signed in.
-   * - locked: the clerk went away. The cart stays, and a PIN unlocks the screen.
+   * - locked: the clerk has stepped away. The cart stays, and a PIN unlocks the screen.
    */
   readonly state: 'set_up' | 'signed_out' | 'locked' | 'signed_in';
   /** The clerk who is signed in, also while the screen is locked. */

@@ -13,7 +13,7 @@ const changeSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('add'),
     kiosk: kioskIdSchema,
-    /** The address, if the site file has none or another one. */
+    /** The address. It is needed only if the site file lacks it or is out of date. */
     host: hostSchema.optional(),
     port: portSchema.optional(),
   }),

@@ -50,11 +50,11 @@ export interface HoldResult extends Applied<'hold'> {
   readonly n: number;
   /** ISO 8601 with offset. */
   readonly until: string;
-  /** Tickets that are left for others. */
+  /** How many tickets remain on sale to other customers. */
   readonly remaining: number;
 }
 
-/** Holds tickets for somebody until a time. The rest then returns to the pool by itself. */
+/** Holds tickets for somebody until a time. Those that are unsold by then return to the pool automatically. */
 export const hold = {
   op: 'hold',
   permission: 'sell',

@@ -7,7 +7,7 @@ import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { MAX_TIMEOUT_MS } from './fields';
 import { numeral, quoted } from './typedText';
 
-/** Options of all commands that change the state. */
+/** The options that every command accepts if it changes the state. */
 export const CHANGING_OPTIONS = ['id', 'timeout', 'clerk'];
 export const NAME_LETTERS_MAX = 120;
 
@@ -180,7 +180,7 @@ function address(text: string): { host: string; port: number } {
   return { host, port: port.data };
 }
 
-/** A ticket number of an event, typed as `event=N`. */
+/** Parses `event=N`, which names an event and a ticket number. @throws ParseError */
 export function eventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
   return { event: name(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };

@@ -13,9 +13,9 @@ export interface DueRefund {
   readonly sale: string;
   readonly event: string;
   readonly tickets: readonly number[];
-  /** Somebody was admitted with one of them, so only a manager refunds them. */
+  /** True if one of them has been used at the gate, in which case the refund needs a manager. */
   readonly used: boolean;
-  /** Cents. */
+  /** The amount to refund, in cents. */
   readonly total: number;
   readonly payment: PaymentKind;
 }
@@ -32,7 +32,7 @@ export interface RefundsResponse {
   readonly cash: number;
 }
 
-/** Lists what is left to refund of cancelled events. */
+/** Lists the tickets of cancelled events that have not been refunded yet. */
 export const refunds = {
   op: 'refunds',
   permission: 'sell',

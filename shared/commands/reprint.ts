@@ -8,7 +8,7 @@ import { CHANGING_OPTIONS, onlyWord, requestOptions, saleId, split } from './par
 const request = z.strictObject({
   op: z.literal('reprint'),
   sale: saleIdSchema,
-  /** By default all. */
+  /** The default is all tickets of the sale. */
   tickets: ticketsSchema.optional(),
   ...requestFields,
 });

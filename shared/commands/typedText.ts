@@ -16,7 +16,7 @@ export function numeral(text: string): number {
   return /^[0-9]{1,16}$/.test(text) ? Number(text) : Number.NaN;
 }
 
-/** The most similar name, for "did you mean"; null if there is none. One typing error is allowed, or two in a long word. */
+/** Returns the most similar name for "did you mean", or null. It allows one typo, or two in a long word. */
 export function closest(typed: string, names: readonly string[]): string | null {
   if (typed.length > SLIP_LETTERS_MAX) return null;
   let best: string | null = null;

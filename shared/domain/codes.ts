@@ -8,7 +8,7 @@ export interface TicketCode {
   readonly event: string;
   readonly number: number;
   readonly sale: string;
-  /** Must be the secret of the sale. */
+  /** The code is valid only if this equals the secret of the sale. */
   readonly secret: number;
 }
 

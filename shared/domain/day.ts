@@ -47,28 +47,28 @@ function dayFrom(midnight: number, timeZone: string): Day {
   return { from: wallTimeToEpoch(midnight, timeZone), to: wallTimeToEpoch(midnight + MS_PER_DAY, timeZone) };
 }
 
-/** The site's day this many days ago. */
+/** Returns the calendar day, in the given time zone, that lies `daysAgo` days before `now`. */
 export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
   return dayFrom(Math.floor(wallClock(now, timeZone) / MS_PER_DAY) * MS_PER_DAY - daysAgo * MS_PER_DAY, timeZone);
 }
 
-/** The day in a date field (`2026-11-28`); null if the date is incomplete. */
+/** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
 export function dayOn(date: string, timeZone: string): Day | null {
   const midnight = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;
   return Number.isNaN(midnight) ? null : dayFrom(midnight, timeZone);
 }
 
-/** The value of a date field for the day of a moment. */
+/** Formats a time, in ms since 1970, as the value of a date input. */
 export function dateInput(at: number, timeZone: string): string {
   return new Date(wallClock(at, timeZone)).toISOString().slice(0, 10);
 }
 
-/** The value of a date and time field (`2026-11-28T19:00`) for a moment with an offset. */
+/** Converts an ISO 8601 time to the value of a `datetime-local` input, such as `2026-11-28T19:00`. */
 export function localInput(iso: string, timeZone: string): string {
   return new Date(wallClock(Date.parse(iso), timeZone)).toISOString().slice(0, 16);
 }
 
-/** The next moment after `now` when clocks at the site show this time (`18:30`), as ISO 8601 with offset. */
+/** Returns the next occurrence of a local time of day, such as `18:30`, as ISO 8601 with offset. */
 export function nextClock(time: string, now: number, timeZone: string): string {
   const [today, tomorrow] = [0, -1].map((daysAgo) => {
     const { from } = dayRange(now, timeZone, daysAgo);
@@ -77,7 +77,7 @@ export function nextClock(time: string, now: number, timeZone: string): string {
   return Date.parse(today!) > now ? today! : tomorrow!;
 }
 
-/** The value of a date and time field as ISO 8601, with the site's offset at that time. */
+/** Converts the value of a `datetime-local` input to ISO 8601, with the offset that the time zone has then. */
 export function isoAtSite(local: string, timeZone: string): string {
   const wall = Date.parse(`${local}:00Z`);
   const at = wallTimeToEpoch(wall, timeZone);

@@ -16,7 +16,7 @@ export const holdSchema = z.strictObject({
 export type Hold = z.infer<typeof holdSchema>;
 
 export interface CategoryState extends CategorySpec {
-  /** How many tickets its quota leaves; absent without a quota. */
+  /** How many more tickets its quota allows. It is absent if there is no quota. */
   readonly left?: number;
 }
 

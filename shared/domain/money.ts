@@ -51,13 +51,13 @@ export function inCoins(cents: number, currency: string): number {
   return Math.round(cents / coin) * coin;
 }
 
-/** Options of Intl that show all decimal places of an amount. */
+/** Returns the options with which `Intl.NumberFormat` shows all decimal places of the currency. */
 export function moneyFormat(currency: string): Intl.NumberFormatOptions {
   const places = decimalPlaces(currency);
   return { style: 'currency', currency, minimumFractionDigits: places, maximumFractionDigits: places };
 }
 
-/** An amount without its currency: 1250 is 12.50, and 1250 yen are 1250. */
+/** Formats an amount without a currency symbol. For example, 1250 becomes "12.50" in dollars and "1250" in yen. */
 export function plainMoney(cents: number, currency: string): string {
   return (cents / centsPerUnit(currency)).toFixed(decimalPlaces(currency));
 }

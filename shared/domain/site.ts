@@ -144,7 +144,7 @@ export function parseSite(text: string): SiteResult {
   return { ok: false, message: parsed.error.issues.map(describeIssue).join('; ') };
 }
 
-/** An error of a schema as text, with its place in the data. */
+/** Formats a validation error, with the path of the invalid field. */
 export function describeIssue(issue: z.core.$ZodIssue): string {
   const place = issue.path.reduce<string>(
     (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${String(step)}` : String(step)),

@@ -17,7 +17,7 @@ export function formatTickets(tickets: readonly number[]): string {
   return `${tickets.length === 1 ? 'ticket' : 'tickets'} ${ticketRanges(tickets)}`;
 }
 
-/** How many originals and copies may be printed. */
+/** Says how many of the claimed tickets are originals and how many are copies. */
 export function copiesText(copies: readonly number[]): string {
   const again = copies.filter((copy) => copy > 0).length;
   return again === 0 ? 'originals' : `${copies.length - again} originals, ${again} copies`;

@@ -2,7 +2,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { runCommand } from '../../childProcess';
 import { type Check, good, warning } from './checks';
 
-/** At most this many characters are checked, because each starts a process. A missing script shows in the first few. */
+/** At most this many characters are checked, because each starts a process. That is enough to detect a missing script. */
 const LETTERS_MAX = 64;
 /** Every font has the Latin, Greek and Cyrillic characters below this code. */
 const COMMON_BELOW = 0x530;
@@ -45,7 +45,7 @@ export async function checkFonts(
   ];
 }
 
-/** All less common characters of the site file. */
+/** Returns the letters in the site file's names that a font may lack. */
 function collectLetters({ place, kiosks, events }: SiteFile): readonly string[] {
   const names = [
     place,

@@ -135,7 +135,7 @@ export class Membership {
     return held < 1 ? { ...base, progress: 'catching_up', percent: Math.floor(100 * held) } : { ...base, progress: 'voting', percent: 0 };
   }
 
-  /** Names the members that must return before the site can change, or another remedy. */
+  /** Explains why there is no majority for a change, if possible by naming the members that are missing. */
   private unchanged(): MessageFields {
     const { members, peers, majority } = this.deps.driver.view();
     const away = members.filter(
@@ -157,7 +157,7 @@ export class Membership {
   }
 }
 
-/** Null if an address is missing. */
+/** Builds the change for the log. Returns null if a required address is missing. */
 function buildChange(
   kind: Change['kind'],
   request: ChangeRequest | AddKioskRequest,
@@ -176,7 +176,7 @@ function buildChange(
   }
 }
 
-/** The part of the log up to `last` that is available. */
+/** Returns the fraction of slots 1 to `last` that a kiosk has if its history begins at `firstSlot`. */
 function share(firstSlot: Slot, last: Slot): number {
   return firstSlot <= 1 || last === 0 ? 1 : Math.max(0, (last - firstSlot + 1) / last);
 }

@@ -34,7 +34,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   deps.driver.input({ type: 'recover', at, ...(sold.length === 0 ? {} : { heldBack: sold }) });
   const { generation } = deps.driver.view();
   deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
-  // The handshake names the generation, so all links are made again.
+  // Reconnect to all peers, because the generation is part of the handshake.
   deps.links.relink();
   return { ok: true, op: 'recover', generation, away };
 }

@@ -13,7 +13,7 @@ export type PrintPort = (sale: SaleView, tickets: readonly { readonly event: str
 export class Reprinter {
   /** Null without a window. */
   printer: PrintPort | null = null;
-  /** Earlier responses: a repeated request prints nothing. */
+  /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 
   constructor(private readonly deps: HandlerDeps) {}

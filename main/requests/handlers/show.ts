@@ -11,7 +11,7 @@ const SHOW_COMMANDS_MAX = 5_000;
 /** Slots read at a time for `show`. */
 const SHOW_STEP = 64;
 
-/** The state, and a page of the log. */
+/** Returns the state and one page of the log. */
 export async function show(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
   const { history, engine, driver } = deps;
   const asked = request.confirm !== false && deps.engine.problem === null;
@@ -47,7 +47,7 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
       log.push(entry);
       commands += entry.commands.length;
     }
-    // Let other work run: ten thousand slots can hold some hundred thousand sales.
+    // Yield to the event loop, because 10,000 slots can hold hundreds of thousands of sales.
     if (until < end) await new Promise(setImmediate);
   }
   const nextSlot = Math.min(next, end + 1);

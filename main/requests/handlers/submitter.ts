@@ -92,7 +92,7 @@ export class Submitter {
   /** Saves and submits a command. Resolves with its result, or with a refusal that says why there is none. */
   async outcome(command: Command, timeoutMs = BUY_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
     const { op, requestId } = command;
-    // Not final: another kiosk may know this request, if this one is behind.
+    // This refusal is not final: if this kiosk is behind, the log may already have the request.
     if (this.deps.engine.tickets.isTooNew(command) && this.deps.engine.tickets.knownResult(command) === null)
       return refusing(op, requestId)('no_majority', messageFields('not_yet'));
     const unsaved = await this.outbox.save(command);
@@ -113,7 +113,7 @@ export function resultResponse(op: Exclude<Command['op'], 'change'>, requestId: 
   if (result.ok && (result.op === 'change' || result.op === 'lend' || result.op === 'settle'))
     return refusing(op, requestId)('id_reused', messageFields('id_reused', requestId));
   if (result.ok && result.op === 'buy') {
-    // The fields are listed because a rest pattern takes as long as the sale itself.
+    // List the fields, because copying them with a rest pattern measurably slows down a sale.
     const { sale, items, total, payment, shift, remaining, slot, voided, unreported } = result;
     const event = items[0]!.event;
     const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);

@@ -44,7 +44,7 @@ export function ScreenKeyboard() {
         <Key name={messages.keyboard.enter} icon={<CornerDownLeft />} onPress={enter} />
       </Keys>
     </section>,
-    // Nothing outside a modal dialog can be touched. And this way the keyboard disappears with its field.
+    // Render it inside the dialog, because a modal dialog makes everything else inert. It then also disappears with its field.
     field.closest('dialog') ?? field.closest('form, .page') ?? document.body,
   );
 }

@@ -15,7 +15,7 @@ function focusedField(): HTMLInputElement | null {
 /**
  * The field that needs the on-screen keyboard, and a function that moves on to another field, or with null to none.
  *
- * A page can't ask whether there is a real keyboard, and some touchscreens pose as a mouse. So a finger always gets the on-screen one, and
+ * A page can't ask whether there is a real keyboard, and some touchscreens report themselves as a mouse. So a finger always gets the on-screen one, and
  * a mouse gets it until somebody has typed on a real one.
  */
 export function useTypingField(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
@@ -24,7 +24,7 @@ export function useTypingField(): readonly [HTMLInputElement | null, (next: HTML
     let hasKeyboard = false;
     let letters = 0;
     let keyAt = Number.NEGATIVE_INFINITY;
-    // After the click, not when the focus moves: making room for the keyboard must not move anything under the finger.
+    // Wait for the click rather than the focus, because opening the keyboard shifts the layout while the finger is still down.
     const onClick = ({ target, pointerType }: PointerEvent) => {
       if (pointerType === '' || !(target instanceof Element)) return;
       const byFinger = pointerType !== 'mouse';
