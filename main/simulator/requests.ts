@@ -1,3 +1,4 @@
+import { PIN } from '../tickets/fixtures';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
 import type { ClientRequest, CommandContents, Site } from './site';
@@ -10,7 +11,6 @@ const SALES_MS = 10_000;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */
 const SHORT_LIVED = { id: 'short', name: 'Short', capacity: 50, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
-const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 
 /** Sends a random buy, sometimes in a shift that was opened earlier and may be closed. */
 export function randomBuy(site: Site, random: Random, ids: readonly number[], asked: readonly ClientRequest[]): ClientRequest {

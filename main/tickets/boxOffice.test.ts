@@ -1,6 +1,6 @@
+/** What the reference model does not cover (see properties.test.ts): reports, views, dates and secrets. */
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
-import type { GateAction } from '../../shared/commands/admit';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { ClerkAction } from '../../shared/commands/clerk';
 import type { EventAction } from '../../shared/commands/event';
@@ -9,10 +9,9 @@ import type { ShiftAction } from '../../shared/commands/shift';
 import type { Day } from '../../shared/domain/day';
 import type { Gate } from '../../shared/domain/eventTimes';
 import type { Payment } from '../../shared/domain/payment';
-import { batch, bootstrap, buy, event } from './fixtures';
+import { batch, bootstrap, buy, event, PIN } from './fixtures';
 import { Tickets } from './index';
 
-const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
 let counter = 0;
 
 function base(clerk = 'ann', kiosk = 1, at = 0) {
@@ -20,13 +19,13 @@ function base(clerk = 'ann', kiosk = 1, at = 0) {
   return { requestId: `t${counter}`, kiosk, clerk, issued: 0, at };
 }
 
-function opened(): Tickets {
+function openOffice(): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('match', 10), event('gala', 3)));
   return tickets;
 }
 
-function one(tickets: Tickets, command: Command): CommandResult {
+function applyOne(tickets: Tickets, command: Command): CommandResult {
   return tickets.apply(tickets.applied + 1, batch(command))[0]!;
 }
 
@@ -35,64 +34,38 @@ const change = (action: EventAction): Command => ({ op: 'event', ...base(), acti
 const clerk = (action: ClerkAction): Command => ({ op: 'clerk', ...base(), action });
 const undo = (sale: string, rest: object = {}): Command => ({ op: 'void', ...base(), sale, ...rest });
 
+const admit = (sale: string, id: string, number: number, rest: object = {}): Command => ({
+  op: 'admit',
+  ...base(),
+  action: 'in',
+  sale,
+  event: id,
+  number,
+  gate: id,
+  ...rest,
+});
+
 function sell(tickets: Tickets, items: string, rest: Partial<BuyCommand> = {}): CommandResult {
-  return one(tickets, { ...buy(base().requestId, items), ...rest });
+  return applyOne(tickets, { ...buy(base().requestId, items), ...rest });
 }
 
 /** A kiosk that continues from a snapshot of this state. */
-function restored(tickets: Tickets): Tickets {
+function restore(tickets: Tickets): Tickets {
   const again = new Tickets(tickets.snapshot());
   expect(again.hash).toBe(tickets.hash);
   return again;
 }
 
-describe('payment', () => {
-  it.each<[Payment | undefined, object]>([
-    [undefined, { payment: { kind: 'cash', given: 2_400, change: 0 } }],
-    [{ kind: 'cash' }, { payment: { kind: 'cash', given: 2_400, change: 0 } }],
-    [{ kind: 'cash', given: 5_000 }, { payment: { kind: 'cash', given: 5_000, change: 2_600 } }],
-    [{ kind: 'card' }, { payment: { kind: 'card', given: 2_400, change: 0 } }],
-    [
-      { kind: 'cash', given: 2_399 },
-      { ok: false, reason: 'not_paid', message: 'the total is 24.00, but only 23.99 was given: 0.01 is missing' },
-    ],
-    [{ kind: 'free' }, { ok: false, reason: 'not_paid', message: 'the total is 24.00, so it is not free; choose cash or card' }],
-  ])('%j', (payment, answer) => {
-    const tickets = opened();
-    expect(sell(tickets, '2 match', payment === undefined ? {} : { payment })).toMatchObject(answer);
-    expect(tickets.events()[0]!.sold).toBe('ok' in answer ? 0 : 2);
-    if (!('ok' in answer)) expect(restored(tickets).sale('2.1')).toMatchObject(answer);
-  });
-
-  it('can be free if the total is 0', () => {
-    const tickets = opened();
-    one(tickets, change({ kind: 'change', event: 'gala', prices: [{ category: 'adult', price: 0 }] }));
-    expect(sell(tickets, '1 gala')).toMatchObject({ ok: true, total: 0, payment: { kind: 'free', given: 0, change: 0 } });
-    expect(sell(tickets, '1 gala', { payment: { kind: 'free' } })).toMatchObject({ ok: true, payment: { kind: 'free' } });
-  });
-
-  it('refuses a sale whose total is not the expected one', () => {
-    const tickets = opened();
-    expect(sell(tickets, '1 match', { expects: 1_000 })).toMatchObject({ ok: false, reason: 'price_changed' });
-    expect(sell(tickets, '1 match', { expects: 1_200 })).toMatchObject({ ok: true });
-  });
-
+describe('a refund', () => {
   it('refunds nothing if the customer would get something else than was shown', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '2 match');
-    const refund = (expects: object) => one(tickets, undo('2.1', { expects }));
+    const refund = (expects: object) => applyOne(tickets, undo('2.1', { expects }));
     expect(refund({ cash: 1_200, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
-    one(tickets, { op: 'payment', ...base(), sale: '2.1', payment: { kind: 'card' } });
+    applyOne(tickets, { op: 'payment', ...base(), sale: '2.1', payment: { kind: 'card' } });
     expect(refund({ cash: 2_400, card: 0 })).toMatchObject({ ok: false, reason: 'price_changed' });
     expect(tickets.sale('2.1')).toMatchObject({ status: 'live' });
     expect(refund({ cash: 0, card: 2_400 })).toMatchObject({ ok: true });
-  });
-
-  it('is not part of the request: a repeat gets the first payment as its answer', () => {
-    const tickets = opened();
-    const command = buy('same', '1 match');
-    expect(one(tickets, { ...command, payment: { kind: 'card' } })).toMatchObject({ ok: true });
-    expect(one(tickets, command)).toMatchObject({ ok: true, duplicate: true, payment: { kind: 'card' } });
   });
 });
 
@@ -100,45 +73,36 @@ describe('a sale that is paid in parts', () => {
   const parts = { payment: { kind: 'split' as const, cash: 1_000 }, shift: 1 };
 
   it('has both parts in the report, and is refunded in both', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
+    const tickets = openOffice();
+    applyOne(tickets, shift({ kind: 'open', float: 0 }));
     expect(sell(tickets, '2 match', parts)).toMatchObject({
       sale: '3.1',
       total: 2_400,
       payment: { kind: 'split', given: 1_000, change: 0 },
     });
-    const report = () => restored(tickets).shifts.view(1)!;
+    const report = () => restore(tickets).shifts.view(1)!;
     expect(report()).toMatchObject({ expected: 1_000, totals: { sold: { cash: { tickets: 2, cents: 1_000 }, card: { cents: 1_400 } } } });
-    const refund = (number: number) => one(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] }));
+    const refund = (number: number) => applyOne(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] }));
     expect(refund(1)).toMatchObject({ refund: { cash: 0, card: 1_200 } });
     expect(refund(2)).toMatchObject({ refund: { cash: 1_000, card: 200 } });
     expect(report()).toMatchObject({ expected: 0, totals: { back: { cash: { cents: 1_000 }, card: { cents: 1_400 } } } });
   });
 
   it('can be corrected until the shift closes', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
+    const tickets = openOffice();
+    applyOne(tickets, shift({ kind: 'open', float: 0 }));
     sell(tickets, '2 match', parts);
-    const correct = (payment: Payment) => one(tickets, { op: 'payment', ...base(), sale: '3.1', payment });
-    const report = () => restored(tickets).shifts.view(1)!;
+    const correct = (payment: Payment) => applyOne(tickets, { op: 'payment', ...base(), sale: '3.1', payment });
+    const report = () => restore(tickets).shifts.view(1)!;
     expect(correct({ kind: 'card' })).toMatchObject({ ok: true, payment: { kind: 'card', given: 2_400 } });
     expect(report()).toMatchObject({ expected: 0, totals: { sold: { cash: { sales: 0 }, card: { sales: 1, tickets: 2, cents: 2_400 } } } });
     expect(correct({ kind: 'cash' })).toMatchObject({ ok: true });
     expect(report()).toMatchObject({ expected: 2_400 });
-    expect(restored(tickets).sale('3.1')).toMatchObject({ payment: { kind: 'cash', given: 2_400, change: 0 } });
-    one(tickets, shift({ kind: 'out', shift: 1, cents: 100, reason: 'bank' }));
+    expect(restore(tickets).sale('3.1')).toMatchObject({ payment: { kind: 'cash', given: 2_400, change: 0 } });
+    applyOne(tickets, shift({ kind: 'out', shift: 1, cents: 100, reason: 'bank' }));
     expect(correct({ kind: 'card' })).toMatchObject({ ok: false, reason: 'not_allowed' });
-    one(tickets, shift({ kind: 'close', shift: 1, counted: 2_300 }));
+    applyOne(tickets, shift({ kind: 'close', shift: 1, counted: 2_300 }));
     expect(correct({ kind: 'card' })).toMatchObject({ ok: false, reason: 'no_shift' });
-  });
-
-  it('needs a part in cash that is less than the total', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
-    expect(sell(tickets, '1 match', { ...parts, payment: { kind: 'split', cash: 1_200 } })).toMatchObject({
-      ok: false,
-      reason: 'not_paid',
-    });
   });
 });
 
@@ -148,10 +112,10 @@ describe('cash in francs', () => {
     const tickets = new Tickets();
     const match = { ...event('match', 10), categories: [{ id: 'adult', name: 'Adult', price: 1_253 }] };
     tickets.apply(1, { ...bootstrap(match), locality: { currency: 'CHF', timeZone: 'Europe/Zurich', place: '' } });
-    one(tickets, shift({ kind: 'open', float: 10_000 }));
+    applyOne(tickets, shift({ kind: 'open', float: 10_000 }));
     return tickets;
   }
-  const drawer = (tickets: Tickets) => restored(tickets).shifts.view(1)!;
+  const drawer = (tickets: Tickets) => restore(tickets).shifts.view(1)!;
 
   it('is rounded to 5 rappen: for 12.53, 20 given, 7.45 are returned', () => {
     const tickets = inFrancs();
@@ -166,75 +130,61 @@ describe('cash in francs', () => {
     const tickets = inFrancs();
     // 37.59, in cash 37.60.
     expect(sell(tickets, '3 match', { shift: 1 })).toMatchObject({ sale: '3.1', payment: { given: 3_760, rounding: 1 } });
-    const refunds = [1, 2, 3].map((number) => one(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] })));
+    const refunds = [1, 2, 3].map((number) => applyOne(tickets, undo('3.1', { shift: 1, tickets: [{ event: 'match', number }] })));
     expect(refunds).toMatchObject([1_255, 1_250, 1_255].map((cash) => ({ ok: true, total: 1_253, refund: { cash, card: 0 } })));
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { rounding: 0 } });
   });
 
   it('leaves the drawer when the sale is cancelled', () => {
     const tickets = inFrancs();
-    one(tickets, { ...buy('wrong', '1 match'), shift: 1 });
-    one(tickets, { op: 'cancel', ...base(), target: 'wrong' });
+    applyOne(tickets, { ...buy('wrong', '1 match'), shift: 1 });
+    applyOne(tickets, { op: 'cancel', ...base(), target: 'wrong' });
     expect(drawer(tickets)).toMatchObject({ expected: 10_000, totals: { sold: { cash: { sales: 0, cents: 0 } }, rounding: 0 } });
   });
 });
 
 describe('events', () => {
-  it('are created, closed and opened', () => {
-    const tickets = opened();
-    expect(one(tickets, change({ kind: 'create', event: event('opera', 5) }))).toMatchObject({ ok: true, event: 'opera' });
-    expect(one(tickets, change({ kind: 'create', event: event('opera', 5) }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(sell(tickets, '2 opera')).toMatchObject({ ok: true, items: [{ tickets: [1, 2] }] });
-    one(tickets, change({ kind: 'close', event: 'opera' }));
-    expect(sell(tickets, '1 match + 1 opera')).toMatchObject({ ok: false, reason: 'closed' });
-    expect(tickets.events()[2]).toMatchObject({ id: 'opera', open: false, sold: 2 });
-    expect(restored(tickets).events()).toEqual(tickets.events());
-    one(tickets, change({ kind: 'open', event: 'opera' }));
-    expect(sell(tickets, '1 opera')).toMatchObject({ ok: true });
-    expect(one(tickets, change({ kind: 'open', event: 'ballet' }))).toMatchObject({ ok: false, reason: 'unknown_event' });
-  });
-
   it('default to the first open one; a repeat means the same event as the first request', () => {
-    const tickets = opened();
-    one(tickets, buy('early', '1 match'));
-    one(tickets, change({ kind: 'close', event: 'match' }));
+    const tickets = openOffice();
+    applyOne(tickets, buy('early', '1 match'));
+    applyOne(tickets, change({ kind: 'close', event: 'match' }));
     const before = tickets.findItems('early');
     expect(tickets.resolve([{ n: 1 }], 0)).toEqual({ ok: true, items: [{ n: 1, event: 'gala', category: 'adult' }] });
     expect(tickets.resolve([{ n: 1 }], 0, before)).toEqual({ ok: true, items: [{ n: 1, event: 'match', category: 'adult' }] });
     expect(tickets.resolve([{ n: 2 }], 0, before)).toEqual({ ok: true, items: [{ n: 2, event: 'gala', category: 'adult' }] });
-    one(tickets, change({ kind: 'close', event: 'gala' }));
+    applyOne(tickets, change({ kind: 'close', event: 'gala' }));
     expect(tickets.resolve([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
   });
 
   it('can shrink to the highest sold number, but not below it', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '4 match');
     sell(tickets, '2 match');
     sell(tickets, '1 match');
-    one(tickets, undo('3.1'));
-    const resize = (capacity: number) => one(tickets, change({ kind: 'change', event: 'match', capacity }));
+    applyOne(tickets, undo('3.1'));
+    const resize = (capacity: number) => applyOne(tickets, change({ kind: 'change', event: 'match', capacity }));
     expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('number 7') });
     expect(resize(7)).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ capacity: 7, sold: 5, remaining: 2 });
     expect(sell(tickets, '2 match')).toMatchObject({ items: [{ tickets: [5, 6] }], remaining: 0 });
-    one(tickets, undo('4.1'));
+    applyOne(tickets, undo('4.1'));
     expect(resize(6)).toMatchObject({ ok: true });
     expect(resize(20)).toMatchObject({ ok: true });
-    const again = restored(tickets);
+    const again = restore(tickets);
     for (const at of [tickets, again]) expect(sell(at, '1 match')).toMatchObject({ items: [{ tickets: [7] }] });
   });
 
   it('are changed completely or not at all', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '4 match');
     const before = tickets.events();
     const senior = { id: 'senior', name: 'Senior', price: 800 };
     const whole = { kind: 'change' as const, event: 'match', name: 'Derby', starts: '2026-12-01T19:00:00-08:00', categories: [senior] };
     for (const wrong of [{ capacity: 3 }, { categories: [senior, senior] }, { prices: [{ category: 'child', price: 1 }] }]) {
-      expect(one(tickets, change({ ...whole, ...wrong }))).toMatchObject({ ok: false });
+      expect(applyOne(tickets, change({ ...whole, ...wrong }))).toMatchObject({ ok: false });
       expect(tickets.events()).toEqual(before);
     }
-    expect(one(tickets, change({ ...whole, capacity: 4, prices: [{ category: 'senior', price: 900 }] }))).toMatchObject({ ok: true });
+    expect(applyOne(tickets, change({ ...whole, capacity: 4, prices: [{ category: 'senior', price: 900 }] }))).toMatchObject({ ok: true });
     const { starts } = whole;
     expect(tickets.events()[0]).toMatchObject({
       name: 'Derby',
@@ -243,16 +193,16 @@ describe('events', () => {
       remaining: 0,
       categories: [{ id: 'senior', price: 900 }],
     });
-    expect(one(tickets, change({ kind: 'change', event: 'match', name: 'Final' }))).toMatchObject({ ok: true });
+    expect(applyOne(tickets, change({ kind: 'change', event: 'match', name: 'Final' }))).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ name: 'Final', starts });
-    expect(one(tickets, change({ kind: 'change', event: 'match', starts: null }))).toMatchObject({ ok: true });
+    expect(applyOne(tickets, change({ kind: 'change', event: 'match', starts: null }))).toMatchObject({ ok: true });
     expect(tickets.events()[0]).not.toHaveProperty('starts');
   });
 
   it('keep the name of a category that is no longer sold', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '1 match/child + 1 match');
-    one(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'senior', name: 'Senior', price: 800 }] }));
+    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'senior', name: 'Senior', price: 800 }] }));
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: false, reason: 'unknown_category' });
     expect(sell(tickets, '1 match/senior')).toMatchObject({ ok: true, total: 800 });
     expect(tickets.events()[0]!.categories.map(({ id }) => id)).toEqual(['senior']);
@@ -260,11 +210,11 @@ describe('events', () => {
       { categoryName: 'Child', price: 500 },
       { categoryName: 'Adult', price: 1_200 },
     ];
-    for (const at of [tickets, restored(tickets)]) expect(at.sale('2.1')).toMatchObject({ total: 1_700, items: old });
-    one(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Kid', price: 600 }] }));
+    for (const at of [tickets, restore(tickets)]) expect(at.sale('2.1')).toMatchObject({ total: 1_700, items: old });
+    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Kid', price: 600 }] }));
     expect(sell(tickets, '1 match/child')).toMatchObject({ ok: true, total: 600 });
     expect(tickets.sale('2.1')).toMatchObject({ total: 1_700, items: [{ categoryName: 'Kid', price: 500 }, {}] });
-    expect(one(tickets, change({ kind: 'change', event: 'match', prices: [{ category: 'senior', price: 1 }] }))).toMatchObject({
+    expect(applyOne(tickets, change({ kind: 'change', event: 'match', prices: [{ category: 'senior', price: 1 }] }))).toMatchObject({
       reason: 'unknown_category',
     });
   });
@@ -274,39 +224,28 @@ describe('clerks', () => {
   const ann: ClerkAction = { kind: 'add', target: 'ann', name: 'Ann', permissions: ['sell', 'clerks'], pin: PIN, first: true };
 
   it('start with a manager, once', () => {
-    const tickets = opened();
-    expect(one(tickets, clerk({ ...ann, permissions: ['sell'] }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(one(tickets, clerk(ann))).toMatchObject({ ok: true, clerk: 'ann' });
-    expect(one(tickets, clerk({ ...ann, target: 'eve' }))).toMatchObject({ ok: false, message: expect.stringContaining('sign in') });
-    expect(restored(tickets).clerks.all()).toEqual(tickets.clerks.all());
-  });
-
-  it('always include a manager', () => {
-    const tickets = opened();
-    one(tickets, clerk(ann));
-    expect(one(tickets, clerk({ kind: 'change', target: 'ann', active: false }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(one(tickets, clerk({ kind: 'change', target: 'ann', permissions: ['sell'] }))).toMatchObject({ ok: false });
-    one(tickets, clerk({ kind: 'add', target: 'bob', name: 'Bob', permissions: ['clerks'], pin: PIN }));
-    expect(one(tickets, clerk({ kind: 'change', target: 'ann', active: false }))).toMatchObject({ ok: true });
-    expect(tickets.clerks.get('ann')).toMatchObject({ name: 'Ann', active: false });
-    expect(one(tickets, clerk({ kind: 'change', target: 'eve', name: 'Eve' }))).toMatchObject({ reason: 'unknown_clerk' });
+    const tickets = openOffice();
+    expect(applyOne(tickets, clerk({ ...ann, permissions: ['sell'] }))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, clerk(ann))).toMatchObject({ ok: true, clerk: 'ann' });
+    expect(applyOne(tickets, clerk({ ...ann, target: 'eve' }))).toMatchObject({ ok: false, message: expect.stringContaining('sign in') });
+    expect(restore(tickets).clerks.all()).toEqual(tickets.clerks.all());
   });
 });
 
 describe('shifts', () => {
   it('count the money in the drawer, and get Z numbers without gaps', () => {
-    const tickets = opened();
-    expect(one(tickets, shift({ kind: 'open', float: 10_000 }))).toMatchObject({ ok: true, shift: 1, expected: 10_000 });
-    expect(one(tickets, shift({ kind: 'open', float: 0 }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(one(tickets, shift({ kind: 'open', float: 2_000 }, 'bob'))).toMatchObject({ ok: true, shift: 2 });
+    const tickets = openOffice();
+    expect(applyOne(tickets, shift({ kind: 'open', float: 10_000 }))).toMatchObject({ ok: true, shift: 1, expected: 10_000 });
+    expect(applyOne(tickets, shift({ kind: 'open', float: 0 }))).toMatchObject({ ok: false, reason: 'not_allowed' });
+    expect(applyOne(tickets, shift({ kind: 'open', float: 2_000 }, 'bob'))).toMatchObject({ ok: true, shift: 2 });
     sell(tickets, '2 match', { shift: 1, payment: { kind: 'cash', given: 3_000 } });
     sell(tickets, '1 match', { shift: 1, payment: { kind: 'card' } });
     sell(tickets, '1 match', { shift: 1 });
-    one(tickets, undo('7.1', { shift: 2, clerk: 'bob', reason: 'rain', approver: 'eve' }));
-    one(tickets, shift({ kind: 'in', shift: 1, cents: 500, reason: 'change' }));
-    expect(one(tickets, shift({ kind: 'out', shift: 1, cents: 100_000, reason: 'bank' }))).toMatchObject({ ok: false });
-    expect(one(tickets, shift({ kind: 'out', shift: 1, cents: 1_000, reason: 'bank' }))).toMatchObject({ expected: 13_100 });
-    for (const at of [tickets, restored(tickets)]) {
+    applyOne(tickets, undo('7.1', { shift: 2, clerk: 'bob', reason: 'rain', approver: 'eve' }));
+    applyOne(tickets, shift({ kind: 'in', shift: 1, cents: 500, reason: 'change' }));
+    expect(applyOne(tickets, shift({ kind: 'out', shift: 1, cents: 100_000, reason: 'bank' }))).toMatchObject({ ok: false });
+    expect(applyOne(tickets, shift({ kind: 'out', shift: 1, cents: 1_000, reason: 'bank' }))).toMatchObject({ expected: 13_100 });
+    for (const at of [tickets, restore(tickets)]) {
       expect(at.shifts.view(1)).toMatchObject({
         expected: 13_100,
         totals: {
@@ -316,18 +255,18 @@ describe('shifts', () => {
       });
       expect(at.shifts.view(2)).toMatchObject({ expected: 800, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
       expect(at.sale('7.1')).toMatchObject({ status: 'void', reversals: [{ clerk: 'bob', approver: 'eve', reason: 'rain', slot: 8 }] });
-      expect(one(at, shift({ kind: 'close', shift: 2, counted: 0 }))).toMatchObject({
+      expect(applyOne(at, shift({ kind: 'close', shift: 2, counted: 0 }))).toMatchObject({
         closed: { z: 1, expected: 800, counted: 0, difference: -800 },
       });
-      expect(one(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ closed: { z: 2, difference: -100 } });
-      expect(one(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ ok: false, reason: 'no_shift' });
-      expect(restored(at).shifts.list(null, 9)).toEqual(at.shifts.list(null, 9));
+      expect(applyOne(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ closed: { z: 2, difference: -100 } });
+      expect(applyOne(at, shift({ kind: 'close', shift: 1, counted: 13_000 }))).toMatchObject({ ok: false, reason: 'no_shift' });
+      expect(restore(at).shifts.list(null, 9)).toEqual(at.shifts.list(null, 9));
       expect(at.shifts.list(2, 9).map((view) => view.closed?.z)).toEqual([2]);
     }
   });
 
   it('undo a sale for its own clerk, at the same kiosk, within a minute of the log', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     const at = (ms: number, who: object = {}) => undo(`${tickets.applied}.1`, { undo: true, at: ms, ...who });
     const late = { ok: false, op: 'void', reason: 'too_late' };
     for (const [command, result] of [
@@ -337,65 +276,23 @@ describe('shifts', () => {
       [() => at(120_001, { kiosk: 2 }), late],
     ] as const) {
       sell(tickets, '1 match', { clerk: 'ann', at: tickets.now });
-      expect(one(tickets, command())).toMatchObject(result);
+      expect(applyOne(tickets, command())).toMatchObject(result);
     }
-    expect(one(tickets, undo('4.1'))).toMatchObject({ ok: true });
-  });
-
-  it('accept nothing more once closed', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
-    one(tickets, shift({ kind: 'close', shift: 1, counted: 0 }));
-    expect(sell(tickets, '1 match', { shift: 1 })).toMatchObject({ ok: false, reason: 'no_shift' });
-    expect(sell(tickets, '1 match', { shift: 7 })).toMatchObject({
-      ok: false,
-      reason: 'no_shift',
-      message: 'there is no shift 7; open one',
-    });
-    expect(tickets.events()[0]!.sold).toBe(0);
-    // Nothing is paid out either: the sale is unchanged.
-    sell(tickets, '1 match');
-    expect(one(tickets, undo('6.1', { shift: 1 }))).toMatchObject({ ok: false, op: 'void', reason: 'no_shift' });
-    expect(tickets.sale('6.1')).toMatchObject({ status: 'live' });
-    expect(tickets.events()[0]!.sold).toBe(1);
-  });
-
-  it('can be emptied to the last cent, but not below zero', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 1_000 }));
-    const out = (cents: number) => one(tickets, shift({ kind: 'out', shift: 1, cents, reason: 'bank' }));
-    expect(out(1_001)).toMatchObject({ ok: false, reason: 'not_allowed' });
-    expect(out(1_000)).toMatchObject({ ok: true, expected: 0 });
-    expect(out(1)).toMatchObject({ ok: false, reason: 'not_allowed' });
-  });
-
-  it('pay nothing back that the drawer does not hold, whatever takes it out', () => {
-    const tickets = opened();
-    sell(tickets, '5 match');
-    one(tickets, shift({ kind: 'open', float: 1_000 }));
-    expect(one(tickets, undo('2.1', { shift: 1 }))).toMatchObject({ ok: false, reason: 'not_allowed', said: { code: 'refund_short' } });
-    one(tickets, { ...buy('unprinted', '1 match'), shift: 1 });
-    one(tickets, shift({ kind: 'out', shift: 1, cents: 1_001, reason: 'bank' }));
-    expect(one(tickets, { op: 'cancel', ...base(), target: 'unprinted' })).toMatchObject({ ok: false, said: { code: 'refund_short' } });
-    for (const sale of ['2.1', '5.1']) expect(tickets.sale(sale)).toMatchObject({ status: 'live' });
-    expect(tickets.shifts.view(1)).toMatchObject({ expected: 1_199 });
-    one(tickets, shift({ kind: 'in', shift: 1, cents: 4_801, reason: 'bank' }));
-    expect(one(tickets, undo('2.1', { shift: 1 }))).toMatchObject({ ok: true, total: 6_000 });
-    expect(tickets.shifts.view(1)).toMatchObject({ expected: 0 });
+    expect(applyOne(tickets, undo('4.1'))).toMatchObject({ ok: true });
   });
 
   it("are numbered in the order of closing, whatever the kiosks' clocks say, and while others are open", () => {
-    const tickets = opened();
+    const tickets = openOffice();
     const midnight = Date.parse('2026-11-29T00:00:00-08:00');
     const of = (kiosk: number, at: number, action: ShiftAction): Command => ({ op: 'shift', ...base('ann', kiosk, at), action });
-    for (const kiosk of [1, 2, 3]) one(tickets, of(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
-    const close = (kiosk: number, at: number) => one(tickets, of(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
+    for (const kiosk of [1, 2, 3]) applyOne(tickets, of(kiosk, midnight - 60_000, { kind: 'open', float: kiosk }));
+    const close = (kiosk: number, at: number) => applyOne(tickets, of(kiosk, at, { kind: 'close', shift: kiosk, counted: kiosk }));
     expect(close(2, midnight + 60_000)).toMatchObject({ closed: { z: 1 } });
     // This kiosk's clock is a day behind.
     expect(close(3, midnight - 1)).toMatchObject({ closed: { z: 2 } });
     expect(close(3, midnight)).toMatchObject({ ok: false, reason: 'no_shift' });
-    one(tickets, of(2, midnight, { kind: 'open', float: 0 }));
-    for (const at of [tickets, restored(tickets)]) {
+    applyOne(tickets, of(2, midnight, { kind: 'open', float: 0 }));
+    for (const at of [tickets, restore(tickets)]) {
       expect(at.shifts.list(null, 9).map(({ shift, closed }) => [shift, closed?.z ?? null])).toEqual([
         [4, null],
         [3, 2],
@@ -407,24 +304,16 @@ describe('shifts', () => {
     expect(close(1, midnight)).toMatchObject({ closed: { z: 3, difference: 0 } });
   });
 
-  it('do not count a cancelled sale', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
-    one(tickets, { ...buy('gone', '2 match'), shift: 1 });
-    one(tickets, { op: 'cancel', ...base(), target: 'gone' });
-    expect(tickets.shifts.view(1)).toMatchObject({ expected: 0, totals: { sold: { cash: { sales: 0, tickets: 0, cents: 0 } } } });
-  });
-
   it('keep their report once closed, and list later cancellations separately', () => {
-    const tickets = opened();
-    const give = (target: string) => one(tickets, { op: 'cancel', ...base(), target });
-    one(tickets, shift({ kind: 'open', float: 1_000 }));
-    one(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
-    one(tickets, { ...buy('before', '1 match'), shift: 1 });
-    one(tickets, { ...buy('cash', '2 match'), shift: 1 });
-    one(tickets, { ...buy('more', '1 gala'), shift: 1 });
-    one(tickets, { ...buy('card', '1 match'), shift: 1, payment: { kind: 'card' } });
-    one(tickets, { ...buy('none', '1 match'), shift: 2 });
+    const tickets = openOffice();
+    const give = (target: string) => applyOne(tickets, { op: 'cancel', ...base(), target });
+    applyOne(tickets, shift({ kind: 'open', float: 1_000 }));
+    applyOne(tickets, shift({ kind: 'open', float: 0 }, 'bob'));
+    applyOne(tickets, { ...buy('before', '1 match'), shift: 1 });
+    applyOne(tickets, { ...buy('cash', '2 match'), shift: 1 });
+    applyOne(tickets, { ...buy('more', '1 gala'), shift: 1 });
+    applyOne(tickets, { ...buy('card', '1 match'), shift: 1, payment: { kind: 'card' } });
+    applyOne(tickets, { ...buy('none', '1 match'), shift: 2 });
     give('before');
     // One batch: the report includes commands before the closing and none after it.
     tickets.apply(
@@ -433,10 +322,10 @@ describe('shifts', () => {
     );
     const z = tickets.shifts.view(1);
     for (const target of ['card', 'more', 'more']) give(target);
-    expect(one(tickets, undo('8.1', { shift: 2 }))).toMatchObject({ ok: true });
-    one(tickets, shift({ kind: 'close', shift: 2, counted: 0 }, 'bob'));
+    expect(applyOne(tickets, undo('8.1', { shift: 2 }))).toMatchObject({ ok: true });
+    applyOne(tickets, shift({ kind: 'close', shift: 2, counted: 0 }, 'bob'));
     const sum = (sales: number, count: number, cents: number) => ({ sales, tickets: count, cents });
-    for (const at of [tickets, restored(tickets), restored(restored(tickets))]) {
+    for (const at of [tickets, restore(tickets), restore(restore(tickets))]) {
       expect(at.shifts.view(1)).toEqual({
         ...z,
         closed: { ...z?.closed, cancelledSince: { cash: sum(2, 3, 3_600), card: sum(1, 1, 1_200), free: sum(0, 0, 0) } },
@@ -451,44 +340,16 @@ describe('shifts', () => {
   });
 });
 
-describe('the door', () => {
+describe('the gate', () => {
   it('admits one person per ticket, and says where and when that was', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '2 gala + 2 match', { secret: 0xffff_ffff });
-    const admit = (number: number, of = 'match', sale = '2.1', kiosk = 1, secret = 0xffff_ffff): Command => ({
-      op: 'admit',
-      action: 'in',
-      ...base('dora', kiosk, 77),
-      sale,
-      event: of,
-      number,
-      secret,
-      gate: of,
-    });
-    expect(one(restored(tickets), admit(2, 'match', '2.1', 1, 7))).toMatchObject({ ok: false, reason: 'bad_code' });
-    expect(one(tickets, admit(2))).toEqual({
-      ok: true,
-      op: 'admit',
-      action: 'in',
-      sale: '2.1',
-      event: 'match',
-      number: 2,
-      check: null,
-      inside: 1,
-      slot: 3,
-    });
-    expect(one(tickets, admit(2, 'gala'))).toMatchObject({ ok: true });
-    for (const at of [tickets, restored(tickets)]) {
-      expect(one(at, admit(2, 'match', '2.1', 2))).toMatchObject({
-        ok: false,
-        reason: 'already_used',
-        first: { kiosk: 1, clerk: 'dora', at: 77, slot: 3 },
-      });
-    }
-    expect(one(tickets, admit(3))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    expect(one(tickets, admit(1, 'match', '9.9'))).toMatchObject({ ok: false, reason: 'unknown_sale' });
-    one(tickets, undo('2.1', { manager: true }));
-    expect(one(tickets, admit(1))).toMatchObject({ ok: false, reason: 'already_void' });
+    const scan = (id: string, rest: object = {}) => admit('2.1', id, 2, { clerk: 'dora', at: 77, secret: 0xffff_ffff, ...rest });
+    expect(applyOne(restore(tickets), scan('match', { secret: 7 }))).toMatchObject({ ok: false, reason: 'bad_code' });
+    for (const id of ['match', 'gala']) expect(applyOne(tickets, scan(id))).toMatchObject({ ok: true, inside: 1 });
+    const first = { kiosk: 1, clerk: 'dora', at: 77, slot: 3 };
+    for (const at of [tickets, restore(tickets)])
+      expect(applyOne(at, scan('match', { kiosk: 2 }))).toMatchObject({ reason: 'already_used', first });
   });
 
   it.each<[string, Gate, boolean]>([
@@ -498,105 +359,42 @@ describe('the door', () => {
     ['the night after it', day('2026-11-29'), true],
     ['the day before', day('2026-11-27'), false],
   ])('lets in tickets at a gate for %s: %j', (_, gate, isLetIn) => {
-    const tickets = opened();
+    const tickets = openOffice();
     const starts = '2026-11-28T22:00:00-08:00';
-    one(tickets, change({ kind: 'change', event: 'match', starts }));
+    applyOne(tickets, change({ kind: 'change', event: 'match', starts }));
     sell(tickets, '1 match');
-    const scan = (at: string): Command => ({
-      op: 'admit',
-      action: 'in',
-      ...base('dora', 1, Date.parse(at)),
-      sale: '3.1',
-      event: 'match',
-      number: 1,
-      gate,
-    });
+    const scan = (at: string) => admit('3.1', 'match', 1, { at: Date.parse(at), gate });
     // Three weeks later the ticket is refused, and not used up.
     const late = { ...scan('2026-12-19T22:00:00-08:00'), gate: day('2026-12-19') };
-    const later = restored(tickets);
-    expect(one(later, late)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
+    const later = restore(tickets);
+    expect(applyOne(later, late)).toMatchObject({ ok: false, reason: 'wrong_event', event: 'match' });
     expect(later.events()[0]!.inside).toBeUndefined();
-    expect(one(tickets, scan('2026-11-29T00:30:00-08:00'))).toMatchObject(isLetIn ? { ok: true } : { reason: 'wrong_event' });
+    expect(applyOne(tickets, scan('2026-11-29T00:30:00-08:00'))).toMatchObject(isLetIn ? { ok: true } : { reason: 'wrong_event' });
+  });
+
+  it('lets people leave and come back while the event allows it', () => {
+    const tickets = openOffice();
+    sell(tickets, '1 match');
+    const scan = (action: string) => applyOne(tickets, admit('2.1', 'match', 1, { action }));
+    applyOne(tickets, change({ kind: 'change', event: 'match', reentry: true }));
+    expect(['in', 'out', 'in', 'undo'].map(scan)).toMatchObject([1, 0, 1, 0].map((inside) => ({ ok: true, inside })));
+    // After the undone re-entry, the customer is outside, with a used ticket.
+    expect(applyOne(tickets, undo('2.1'))).toMatchObject({ ok: false, reason: 'already_used' });
+    expect(applyOne(restore(tickets), admit('2.1', 'match', 1))).toMatchObject({ ok: true, inside: 1 });
+    applyOne(tickets, change({ kind: 'change', event: 'match', reentry: false }));
+    expect(scan('in')).toMatchObject({ ok: false, reason: 'already_used' });
   });
 
   it('says what to check, and how many are inside', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '1 match + 2 match/child');
-    const scan = (number: number): Command => ({
-      op: 'admit',
-      action: 'in',
-      ...base(),
-      sale: '2.1',
-      event: 'match',
-      number,
-      gate: 'match',
-    });
-    expect(one(tickets, scan(1))).toMatchObject({ check: null, inside: 1 });
-    expect(one(tickets, scan(2))).toMatchObject({ check: 'Child', inside: 2 });
-    expect(restored(tickets).events()).toMatchObject([{ inside: 2 }, { id: 'gala' }]);
+    const scan = (number: number) => admit('2.1', 'match', number);
+    expect(applyOne(tickets, scan(1))).toMatchObject({ check: null, inside: 1 });
+    expect(applyOne(tickets, scan(2))).toMatchObject({ check: 'Child', inside: 2 });
+    expect(restore(tickets).events()).toMatchObject([{ inside: 2 }, { id: 'gala' }]);
     // Without the category that had the full price, the next one has it.
-    one(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
-    expect(one(restored(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
-  });
-
-  it('undoes a scan, after a minute only for a manager', () => {
-    const tickets = opened();
-    sell(tickets, '2 match');
-    const scan = (action: GateAction, at: number, number = 1, rest = {}): Command => ({
-      op: 'admit',
-      action,
-      ...base('dora', 1, at),
-      sale: '2.1',
-      event: 'match',
-      number,
-      gate: 'match',
-      ...rest,
-    });
-    expect(one(tickets, scan('undo', 1_000))).toMatchObject({ ok: false, reason: 'not_inside' });
-    one(tickets, scan('in', 1_000));
-    one(tickets, scan('in', 1_000, 2));
-    expect(one(tickets, scan('undo', 61_000, 1, { clerk: 'bob' }))).toMatchObject({ reason: 'too_late', said: { code: 'undo_other' } });
-    expect(one(tickets, scan('undo', 61_000))).toMatchObject({ ok: true, action: 'undo', inside: 1 });
-    expect(one(tickets, scan('undo', 61_001, 2))).toMatchObject({ ok: false, reason: 'too_late' });
-    expect(one(restored(tickets), scan('undo', 61_001, 2, { manager: true }))).toMatchObject({ ok: true, inside: 0 });
-    // The ticket was not used up, and its sale can be refunded as if nobody had scanned it.
-    expect(one(restored(tickets), scan('in', 61_001))).toMatchObject({ ok: true, inside: 2 });
-    one(tickets, scan('undo', 61_001, 2, { manager: true }));
-    expect(one(tickets, undo('2.1'))).toMatchObject({ ok: true, used: [] });
-  });
-
-  it('lets people leave and come back where the event allows it', () => {
-    const tickets = opened();
-    sell(tickets, '1 match');
-    const scan = (action: GateAction): Command => ({
-      op: 'admit',
-      action,
-      ...base(),
-      sale: '2.1',
-      event: 'match',
-      number: 1,
-      gate: 'match',
-    });
-    one(tickets, scan('in'));
-    expect(one(tickets, scan('out'))).toMatchObject({ ok: false, reason: 'not_allowed' });
-    one(tickets, change({ kind: 'change', event: 'match', reentry: true }));
-    expect(one(tickets, scan('out'))).toMatchObject({ ok: true, action: 'out', inside: 0 });
-    expect(one(tickets, scan('out'))).toMatchObject({ ok: false, reason: 'not_inside' });
-    expect(one(restored(tickets), scan('in'))).toMatchObject({ ok: true, inside: 1 });
-    expect(one(tickets, scan('in'))).toMatchObject({ ok: true, inside: 1 });
-    expect(one(tickets, scan('in'))).toMatchObject({ ok: false, reason: 'already_used' });
-    // Whoever was not let in again is still outside, with a used ticket.
-    expect(one(tickets, scan('undo'))).toMatchObject({ ok: true, inside: 0 });
-    expect(one(tickets, undo('2.1'))).toMatchObject({ ok: false, reason: 'already_used' });
-    one(tickets, change({ kind: 'change', event: 'match', reentry: false }));
-    expect(one(tickets, scan('in'))).toMatchObject({ ok: false, reason: 'already_used' });
-  });
-
-  it('lets in tickets of an event without a date on every day', () => {
-    const tickets = opened();
-    sell(tickets, '1 match');
-    const scan: Command = { op: 'admit', action: 'in', ...base(), sale: '2.1', event: 'match', number: 1, gate: day('2026-11-28') };
-    expect(one(tickets, scan)).toMatchObject({ ok: true });
+    applyOne(tickets, change({ kind: 'change', event: 'match', categories: [{ id: 'child', name: 'Child', price: 500 }] }));
+    expect(applyOne(restore(tickets), scan(3))).toMatchObject({ check: null, inside: 3 });
   });
 });
 
@@ -604,12 +402,13 @@ function day(date: string): Day {
   const from = Date.parse(`${date}T00:00:00-08:00`);
   return { from, to: from + 86_400_000 };
 }
+
 describe('a quota', () => {
   const quotas = (quota: number | null) => change({ kind: 'change', event: 'match', quotas: [{ category: 'child', quota }] });
 
   it('limits the tickets of a category', () => {
-    const tickets = opened();
-    one(tickets, quotas(3));
+    const tickets = openOffice();
+    applyOne(tickets, quotas(3));
     sell(tickets, '2 match/child');
     expect(sell(tickets, '1 match/child + 1 match + 1 match/child')).toMatchObject({
       ok: false,
@@ -617,13 +416,13 @@ describe('a quota', () => {
       message: 'only 1 Child tickets left for Event match, but 2 requested; choose fewer',
     });
     sell(tickets, '1 match/child + 1 match');
-    for (const at of [tickets, restored(tickets)]) {
+    for (const at of [tickets, restore(tickets)]) {
       expect(at.events()[0]!.categories).toMatchObject([{ id: 'adult' }, { id: 'child', quota: 3, left: 0 }]);
       expect(sell(at, '1 match/child')).toMatchObject({ ok: false, reason: 'sold_out', said: { code: 'category_sold_out' } });
-      one(at, undo('3.1', { tickets: [{ event: 'match', number: 1 }] }));
+      applyOne(at, undo('3.1', { tickets: [{ event: 'match', number: 1 }] }));
       expect(sell(at, '1 match/child')).toMatchObject({ ok: true, items: [{ tickets: [1] }] });
       expect(sell(at, '1 match/child')).toMatchObject({ ok: false });
-      one(at, quotas(null));
+      applyOne(at, quotas(null));
       expect(sell(at, '1 match/child')).toMatchObject({ ok: true });
     }
   });
@@ -631,59 +430,36 @@ describe('a quota', () => {
 
 describe('a cancelled event', () => {
   it('sells nothing, lets nobody in, and is never opened again', () => {
-    const tickets = opened();
+    const tickets = openOffice();
     sell(tickets, '1 gala + 1 match');
-    expect(one(tickets, change({ kind: 'cancel', event: 'gala' }))).toMatchObject({ ok: true });
-    const enter = (of: string): Command => ({ op: 'admit', action: 'in', ...base(), sale: '2.1', event: of, number: 1, gate: of });
-    for (const at of [tickets, restored(tickets)]) {
+    expect(applyOne(tickets, change({ kind: 'cancel', event: 'gala' }))).toMatchObject({ ok: true });
+    for (const at of [tickets, restore(tickets)]) {
       expect(at.events()[1]).toMatchObject({ open: false, cancelled: true });
       expect(at.sale('2.1')!.items.map(({ cancelled }) => cancelled)).toEqual([true, undefined]);
       expect(sell(at, '1 gala')).toMatchObject({ ok: false, reason: 'closed', said: { code: 'event_cancelled' } });
-      expect(one(at, change({ kind: 'open', event: 'gala' }))).toMatchObject({ ok: false, reason: 'not_allowed' });
-      expect(one(at, enter('gala'))).toMatchObject({ ok: false, reason: 'cancelled' });
-      expect(one(at, enter('match'))).toMatchObject({ ok: true });
+      expect(applyOne(at, change({ kind: 'open', event: 'gala' }))).toMatchObject({ ok: false, reason: 'not_allowed' });
+      expect(applyOne(at, admit('2.1', 'gala', 1))).toMatchObject({ ok: false, reason: 'cancelled' });
+      expect(applyOne(at, admit('2.1', 'match', 1))).toMatchObject({ ok: true });
     }
   });
 });
 
 describe('refunds', () => {
-  const admit = (sale: string, number: number, of = 'gala'): Command => ({
-    op: 'admit',
-    action: 'in',
-    ...base(),
-    sale,
-    event: of,
-    number,
-    gate: of,
-  });
-
-  it('of used tickets need a manager, and their places stay taken', () => {
-    const tickets = opened();
-    sell(tickets, '3 gala');
-    for (const number of [1, 2, 3]) one(tickets, admit('2.1', number));
-    expect(one(tickets, undo('2.1'))).toMatchObject({ ok: false, reason: 'already_used', said: { code: 'used_refund' } });
-    expect(one(tickets, undo('2.1', { manager: true }))).toMatchObject({ ok: true, total: 3_600, used: [{ tickets: [1, 2, 3] }] });
-    for (const at of [tickets, restored(tickets)]) {
-      expect(at.events()[1]).toMatchObject({ sold: 3, remaining: 0 });
-      expect(sell(at, '1 gala')).toMatchObject({ ok: false, reason: 'sold_out' });
-    }
-  });
-
   it('can be of single tickets; the rest of the sale stays good', () => {
-    const tickets = opened();
-    one(tickets, shift({ kind: 'open', float: 0 }));
+    const tickets = openOffice();
+    applyOne(tickets, shift({ kind: 'open', float: 0 }));
     sell(tickets, '2 gala + 1 gala/child', { shift: 1 });
     const some = (...numbers: number[]) => undo('3.1', { shift: 1, tickets: numbers.map((number) => ({ event: 'gala', number })) });
-    expect(one(tickets, some(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
-    expect(one(tickets, some(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
-    expect(one(tickets, some(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
+    expect(applyOne(tickets, some(2))).toMatchObject({ ok: true, total: 1_200, items: [{ category: 'adult', tickets: [2] }], used: [] });
+    expect(applyOne(tickets, some(2))).toMatchObject({ ok: false, reason: 'already_void', said: { code: 'ticket_refunded' } });
+    expect(applyOne(tickets, some(3, 4))).toMatchObject({ ok: false, reason: 'unknown_sale' });
     const print = (...numbers: number[]): Command => ({
       op: 'print',
       ...base(),
       sale: '3.1',
       tickets: numbers.map((number) => ({ event: 'gala', number })),
     });
-    for (const at of [tickets, restored(tickets)]) {
+    for (const at of [tickets, restore(tickets)]) {
       expect(at.events()[1]).toMatchObject({ sold: 2, remaining: 1 });
       expect(at.sale('3.1')).toMatchObject({
         status: 'live',
@@ -692,15 +468,15 @@ describe('refunds', () => {
         items: [{ states: ['good', 'void'] }, { states: ['good'] }],
       });
       expect(at.shifts.view(1)).toMatchObject({ expected: 1_700, totals: { back: { cash: { sales: 1, tickets: 1, cents: 1_200 } } } });
-      expect(one(at, admit('3.1', 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(one(at, print(1, 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(one(at, print(1, 3))).toMatchObject({ ok: true, copies: [0, 0] });
+      expect(applyOne(at, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(at, print(1, 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(at, print(1, 3))).toMatchObject({ ok: true, copies: [0, 0] });
       // Number 2 is sold again. The old ticket stays void.
       expect(sell(at, '1 gala')).toMatchObject({ ok: true, items: [{ tickets: [2] }] });
-      expect(one(at, admit('3.1', 2))).toMatchObject({ ok: false, reason: 'already_void' });
-      expect(one(at, admit('3.1', 1))).toMatchObject({ ok: true });
-      expect(one(at, some(3))).toMatchObject({ ok: true, total: 500 });
-      expect(one(at, undo('3.1', { shift: 1, manager: true }))).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
+      expect(applyOne(at, admit('3.1', 'gala', 2))).toMatchObject({ ok: false, reason: 'already_void' });
+      expect(applyOne(at, admit('3.1', 'gala', 1))).toMatchObject({ ok: true });
+      expect(applyOne(at, some(3))).toMatchObject({ ok: true, total: 500 });
+      expect(applyOne(at, undo('3.1', { shift: 1, manager: true }))).toMatchObject({ ok: true, total: 1_200, used: [{ tickets: [1] }] });
       expect(at.sale('3.1')).toMatchObject({ status: 'void' });
       expect(at.shifts.view(1)).toMatchObject({ expected: 0, totals: { back: { cash: { sales: 3, tickets: 3, cents: 2_900 } } } });
     }

@@ -5,6 +5,9 @@ import type { EventSpec } from '../../shared/domain/site';
 import { LOCALITY } from '../../shared/testing/locality';
 import type { Bootstrap, Value } from '../log/values';
 
+/** The hash of a PIN, for tests that never check one. */
+export const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
+
 /** A pool with two categories, adult (12.00) and child (5.00). */
 export function event(id: string, capacity: number): EventSpec {
   return {

@@ -1,353 +1,226 @@
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { createHash } from 'node:crypto';
+import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import type { Gate } from '../../shared/domain/eventTimes';
-import { type Value, valueSchema } from '../log/values';
+import { LOCALITY } from '../../shared/testing/locality';
+import { commandsIn, type Value, valueSchema } from '../log/values';
 import { NO_OP } from '../paxos';
-import { batch, bootstrap, event } from './fixtures';
+import { Random } from '../simulator/random';
+import { batch, bootstrap, event, PIN } from './fixtures';
 import { Tickets } from './index';
-import { Model } from './testing/model';
+import { listTickets, Model } from './testing/model';
 
-const POOLS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
-const RUNS = 150;
+const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
+const SLOTS = 60;
+const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 
-const item = fc.record({
-  event: fc.constantFrom('match', 'match', 'gala', 'solo', 'opera'),
-  category: fc.constantFrom('adult', 'adult', 'child', 'vip'),
-  n: fc.integer({ min: 1, max: 6 }),
-});
-/** Few ids, so that repeated and reused ids are common. */
-const base = {
-  requestId: fc.integer({ min: 1, max: 25 }).map((n) => `r${n}`),
-  kiosk: fc.integer({ min: 1, max: 3 }),
-  clerk: fc.constantFrom('operator', 'ann'),
-  issued: fc.constant(0),
-  at: fc.nat(),
+/** The random logs must reach each of these outcomes, so that the comparison with the model covers them. Refusals are named by message. */
+const OUTCOMES = {
+  buy: `ok sold_out not_enough category_sold_out category_not_enough closed sales_ended event_cancelled unknown_event unknown_category
+    unknown_hold price_changed not_paid not_free part_unfit shift_closed unknown_shift cancelled id_reused`,
+  hold: 'ok sold_out not_enough closed unknown_event unknown_hold hold_past hold_after_sales',
+  cancel: 'ok not_cancellable printed already_void refunded_in_part refund_short',
+  void: 'ok unknown_sale not_all_of_sale already_void sale_cancelled ticket_refunded used_refund shift_closed refund_short',
+  payment: 'ok unknown_sale already_void ticket_refunded shift_closed drawer_short',
+  print: 'ok unknown_sale already_void sale_cancelled ticket_refunded',
+  confirm: 'ok unknown_sale not_claimed',
+  admit: `ok unknown_sale not_of_sale already_void ticket_refunded event_cancelled wrong_event used_before no_reentry not_inside undo_late
+    undo_other`,
+  event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
+  clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
+  shift: 'ok shift_elsewhere shift_closed drawer_short',
+  change: 'ok change_pending no_member withdrawn',
 };
-const saleName = fc.tuple(fc.integer({ min: 2, max: 13 }), fc.integer({ min: 1, max: 6 })).map(([slot, index]) => `${slot}.${index}`);
-const buyCommand: fc.Arbitrary<Command> = fc
-  .record({
-    op: fc.constant('buy' as const),
-    ...base,
-    items: fc.array(item, { minLength: 1, maxLength: 3 }),
-    payment: fc.constantFrom(
-      undefined,
-      undefined,
-      { kind: 'cash' as const, given: 3_000 },
-      { kind: 'card' as const },
-      { kind: 'free' as const },
-      { kind: 'split' as const, cash: 700 },
-    ),
-    expects: fc.constantFrom(undefined, undefined, undefined, 1_200),
-    hold: fc.option(saleName, { nil: undefined }),
-    shift: fc.constantFrom(undefined, 1, 2),
-  })
-  .map((command) => commandSchema.parse(JSON.parse(JSON.stringify(command))));
-const changeCommand: fc.Arbitrary<Command> = fc
-  .record({
-    op: fc.constant('change' as const),
-    ...base,
-    change: fc.record({ kind: fc.constantFrom('add' as const, 'remove' as const), kiosk: fc.integer({ min: 1, max: 5 }) }),
-    outcome: fc.constantFrom('already' as const, 'change_pending' as const, 'unknown_kiosk' as const, 'not_allowed' as const),
-  })
-  .map((command) => commandSchema.parse(command));
-const undoing: fc.Arbitrary<Command> = fc.oneof(
-  fc.record({ op: fc.constant('cancel' as const), ...base, target: fc.integer({ min: 1, max: 25 }).map((n) => `r${n}`) }),
-  fc
-    .record({
-      op: fc.constant('void' as const),
-      ...base,
-      sale: saleName,
-      shift: fc.constantFrom(undefined, undefined, 1, 2),
-      manager: fc.constantFrom(undefined, true as const),
-      tickets: fc.option(
-        fc.array(fc.record({ event: fc.constantFrom('match', 'gala'), number: fc.integer({ min: 1, max: 4 }) }), {
-          minLength: 1,
-          maxLength: 2,
-        }),
-        { nil: undefined },
-      ),
-    })
-    .map((command) => commandSchema.parse(JSON.parse(JSON.stringify(command)))),
-  fc.record({
-    op: fc.constant('payment' as const),
-    ...base,
-    sale: saleName,
-    payment: fc.constantFrom({ kind: 'cash' as const }, { kind: 'card' as const }),
-  }),
-  fc.record({
-    op: fc.constant('print' as const),
-    ...base,
-    sale: saleName,
-    tickets: fc.array(fc.record({ event: fc.constantFrom('match', 'gala'), number: fc.integer({ min: 1, max: 4 }) }), {
-      minLength: 1,
-      maxLength: 2,
-    }),
-  }),
-  fc.record({
-    op: fc.constant('print' as const),
-    ...base,
-    sale: saleName,
-    tickets: fc.constant<{ event: string; number: number }[]>([]),
-    receipt: fc.constant(true as const),
-  }),
-  fc.record({
-    op: fc.constant('confirm' as const),
-    ...base,
-    sale: saleName,
-    missing: fc.constantFrom<number[][]>([0], [1]),
-    tickets: fc.tuple(fc.record({ event: fc.constantFrom('match', 'gala'), number: fc.integer({ min: 1, max: 4 }) })),
-  }),
-  fc.record({
-    op: fc.constant('confirm' as const),
-    ...base,
-    sale: saleName,
-    missing: fc.constantFrom<number[][]>([0], [1]),
-    tickets: fc.constant<{ event: string; number: number }[]>([]),
-    receipt: fc.constant(true as const),
-  }),
-  fc.record({
-    op: fc.constant('confirm' as const),
-    ...base,
-    sale: saleName,
-    tickets: fc.tuple(fc.record({ event: fc.constantFrom('match', 'gala'), number: fc.integer({ min: 1, max: 4 }) })),
-  }),
-);
-const holding: fc.Arbitrary<Command> = fc.record({
-  op: fc.constant('hold' as const),
-  ...base,
-  action: fc.oneof(
+
+/** Draws a command. It mostly refers to sales, holds and shifts that exist, and its amounts are often just at a limit. */
+function drawCommand(random: Random, tickets: Tickets, earlier: readonly Command[], now: number): Command {
+  const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
+  const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
+  const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
+  const pickTime = () => new Date(now + 30_000 * random.int(0, 12)).toISOString();
+
+  const sold = earlier
+    .slice(-25)
+    .flatMap(({ requestId }) => tickets.findSaleByRequest(requestId) ?? [])
+    .slice(-3);
+  const target = sold.length > 0 && random.chance(0.95) ? random.pick(sold) : null;
+  const sale = target?.sale ?? '1.1';
+  const pickTicket = () =>
+    target !== null && random.chance(0.95) ? random.pick(listTickets(target.items)) : { event: 'match', number: 9 };
+  const someTickets = Array.from({ length: random.int(1, 2) }, pickTicket);
+  const pages = random.chance(0.25) ? { tickets: [], receipt: true } : { tickets: someTickets };
+  const hold = pick('1.1', ...tickets.events().flatMap(({ holds = [] }) => holds.map(({ id }) => id)));
+  const shift = Math.max(1, tickets.shifts.newest + pick(-1, 0, 0, 0, 0, 0, 1));
+  const cash = tickets.shifts.view(shift)?.expected ?? 0;
+  const items = Array.from({ length: pick(1, 1, 2, 3) }, () => ({
+    event: random.chance(0.7) ? pick('match', 'gala') : pickEvent(),
+    category: random.chance(0.03) ? 'vip' : pick('adult', 'adult', 'child'),
+    n: pick(1, 1, 1, 2, 4),
+  }));
+  const payments = [
+    { kind: 'card' },
+    { kind: 'free' },
+    { kind: 'cash', given: pick(1_199, 1_200, 9_000) },
+    { kind: 'split', cash: pick(700, 701, 1_200) },
+  ];
+  const options = { payment: sometimes(0.5, pick(...payments)), expects: sometimes(0.1, 1_200), hold: sometimes(0.15, hold) };
+  const buy = { op: 'buy', items, ...options, shift: sometimes(tickets.shifts.newest > 0 ? 0.6 : 0.05, shift) };
+  const manager = sometimes(0.3, true);
+  const ticket = pickTicket();
+  const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });
+  const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, gate, manager };
+  const category = pick('adult', 'child', 'child', 'vip');
+  const eventChange = pick(
+    { capacity: random.int(1, 12) },
+    { capacity: 40 },
+    { prices: [{ category, price: pick(0, 703) }] },
+    { quotas: [{ category, quota: pick(null, 1, 4) }] },
+    { salesEnd: pick(null, pickTime()) },
+    { reentry: random.chance(0.5) },
+  );
+  const eventAction = pick(
+    { kind: pick('open', 'open', 'open', 'close', 'cancel'), event: pickEvent() },
+    { kind: 'change', event: pickEvent(), ...eventChange },
+    { kind: 'change', event: pick('match', 'gala'), ...eventChange },
+    random.chance(0.3) ? { kind: 'create', event: event('opera', 5) } : { kind: 'open', event: 'match' },
+  );
+  const clerk = { target: pick('ann', 'bob'), permissions: [pick('clerks', 'clerks', 'sell')] };
+  const shiftAction = pick(
+    { kind: 'open', float: pick(0, 1_000) },
+    { kind: pick('in', 'out', 'out'), shift, cents: Math.max(1, cash + pick(0, 0, 1)), reason: 'bank' },
+    random.chance(0.5) ? { kind: 'close', shift, counted: 0 } : { kind: 'open', float: 0 },
+  );
+  const id = (index: number) => `r${index}`;
+  const nearbyId = id(Math.max(0, earlier.length + random.int(-4, 2)));
+  const contents = pick(
+    ...[buy, buy, buy, buy, admit, admit, admit],
     {
-      weight: 3,
-      arbitrary: fc.record({
-        kind: fc.constant('make' as const),
-        event: fc.constantFrom('match', 'match', 'gala', 'opera'),
-        n: fc.integer({ min: 1, max: 6 }),
-        for: fc.constant('Smith'),
-        until: fc.nat().map((at) => new Date(at).toISOString()),
-      }),
+      op: 'hold',
+      action: random.chance(0.7)
+        ? { kind: 'make', event: pickEvent(), n: pick(1, 4), for: 'Smith', until: pickTime() }
+        : { kind: 'release', hold },
     },
-    { weight: 1, arbitrary: fc.record({ kind: fc.constant('release' as const), hold: saleName }) },
-  ),
-});
-/** Box office commands besides sales. */
-const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
-const clerkName = fc.constantFrom('ann', 'bob');
-const office: fc.Arbitrary<Command> = fc.oneof(
-  fc.record({
-    op: fc.constant('admit' as const),
-    ...base,
-    action: fc.constantFrom('in', 'in', 'out', 'undo'),
-    manager: fc.constant(true as const),
-    sale: saleName,
-    event: fc.constantFrom('match', 'gala'),
-    number: fc.integer({ min: 1, max: 4 }),
-    gate: fc.constantFrom<Gate>('match', 'gala', { from: 0, to: 1 }),
-  }),
-  fc.record({
-    op: fc.constant('event' as const),
-    ...base,
-    action: fc.oneof(
-      fc.record({ kind: fc.constantFrom('open' as const, 'close' as const), event: fc.constantFrom('match', 'solo', 'opera') }),
-      fc.record({
-        kind: fc.constant('change' as const),
-        event: fc.constantFrom('match', 'gala'),
-        capacity: fc.integer({ min: 1, max: 40 }),
-      }),
-      fc.record({
-        kind: fc.constant('change' as const),
-        event: fc.constantFrom('gala'),
-        prices: fc.tuple(fc.record({ category: fc.constantFrom('adult', 'adult', 'vip'), price: fc.constantFrom(0, 700) })),
-      }),
-      fc.record({
-        kind: fc.constant('change' as const),
-        event: fc.constant('match'),
-        quotas: fc.tuple(fc.record({ category: fc.constantFrom('adult', 'child'), quota: fc.constantFrom(null, 1, 4) })),
-      }),
-      fc.record({ kind: fc.constant('cancel' as const), event: fc.constantFrom('gala', 'solo') }),
-      fc.constant({ kind: 'create' as const, event: event('matinee', 5) }),
+    { op: 'cancel', target: pick(nearbyId, target?.requestId ?? nearbyId) },
+    { op: 'void', sale, tickets: sometimes(0.6, someTickets), shift: sometimes(0.4, shift), manager },
+    { op: 'payment', sale, payment: { kind: pick('cash', 'card') } },
+    { op: 'print', sale, ...pages },
+    { op: 'confirm', sale, ...pages, missing: sometimes(0.7, Array(pages.tickets.length || 1).fill(pick(0, 0, 1))) },
+    { op: 'event', action: eventAction },
+    { op: 'shift', action: shiftAction },
+    pick(
+      { op: 'clerk', action: { kind: 'add', ...clerk, name: 'Somebody', pin: PIN } },
+      {
+        op: 'clerk',
+        action: { kind: 'change', target: clerk.target, ...pick({ permissions: clerk.permissions }, { active: random.chance(0.5) }) },
+      },
+      {
+        op: 'change',
+        change: { kind: pick('add', 'remove'), kiosk: pick(4, 5) },
+        outcome: pick('already', 'change_pending', 'unknown_kiosk'),
+      },
     ),
-  }),
-  fc.record({
-    op: fc.constant('clerk' as const),
-    ...base,
-    action: fc.oneof(
-      fc.record({
-        kind: fc.constant('add' as const),
-        target: clerkName,
-        name: fc.constant('Somebody'),
-        permissions: fc.tuple(fc.constantFrom('clerks' as const, 'sell' as const)),
-        pin: fc.constant(PIN),
-      }),
-      fc.record({ kind: fc.constant('change' as const), target: clerkName, active: fc.boolean() }),
-    ),
-  }),
-  fc.record({
-    op: fc.constant('shift' as const),
-    ...base,
-    action: fc.oneof(
-      fc.record({ kind: fc.constant('open' as const), float: fc.constantFrom(0, 10_000) }),
-      fc.record({ kind: fc.constant('close' as const), shift: fc.integer({ min: 1, max: 4 }), counted: fc.constant(10_000) }),
-      fc.record({
-        kind: fc.constantFrom('in' as const, 'out' as const),
-        shift: fc.integer({ min: 1, max: 4 }),
-        cents: fc.constantFrom(100, 20_000),
-        reason: fc.constant('change'),
-      }),
-    ),
-  }),
-);
-const value: fc.Arbitrary<Value> = fc.oneof(
-  {
-    weight: 8,
-    arbitrary: fc
-      .array(
-        fc.oneof(
-          { weight: 6, arbitrary: buyCommand },
-          changeCommand,
-          { weight: 3, arbitrary: undoing },
-          { weight: 4, arbitrary: office },
-          { weight: 2, arbitrary: holding },
-        ),
-        {
-          minLength: 1,
-          maxLength: 6,
-        },
-      )
-      .map((commands) => batch(...commands)),
-  },
-  { weight: 1, arbitrary: fc.constant(NO_OP) },
-);
-const log = fc.array(value, { maxLength: 12 });
-
-interface Played {
-  readonly tickets: Tickets;
-  readonly results: readonly { readonly command: Command; readonly result: CommandResult; readonly sale: string }[];
-  readonly hashes: readonly string[];
+  );
+  // Some commands are retries, and some reuse the id of another request.
+  const request =
+    earlier.length > 0 && random.chance(0.1)
+      ? random.pick(earlier)
+      : { ...contents, requestId: sometimes(0.05, nearbyId) ?? id(earlier.length) };
+  return commandSchema.parse(
+    throughJson({ ...request, kiosk: pick(1, 1, 2), clerk: pick('ann', 'ann', 'bob'), issued: 0, at: random.int(0, 1e9) }),
+  );
 }
 
-function play(values: readonly Value[]): Played {
+function throughJson(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value));
+}
+
+/** Draws a log and applies it. Half of the sites use Swiss francs, in which cash is rounded. */
+function drawLog(seed: number) {
+  const random = new Random(seed);
   const tickets = new Tickets();
-  tickets.apply(1, bootstrap(...POOLS));
-  const results: Played['results'][number][] = [];
-  const hashes: string[] = [];
-  for (const entry of values) {
-    const slot = tickets.applied + 1;
-    const given = tickets.apply(slot, entry);
-    hashes.push(tickets.hash);
-    const commands = entry.kind === 'batch' ? entry.commands : [];
-    expect(given).toHaveLength(commands.length);
-    commands.forEach((command, index) => {
-      results.push({ command, result: given[index]!, sale: `${slot}.${index + 1}` });
-    });
+  const commands: Command[] = [];
+  const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
+  let value: Value = { ...bootstrap(...EVENTS), locality: { ...LOCALITY, currency: random.pick(['USD', 'CHF']) } };
+  for (let slot = 1; slot <= SLOTS; slot += 1) {
+    entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
+    const at = Math.max(0, tickets.now + random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]));
+    const count = random.int(0, 4);
+    for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
+    value = count === 0 ? NO_OP : { kind: 'batch', at, commands: commands.slice(-count) };
   }
-  return { tickets, results, hashes };
+  return { seed, tickets, entries };
 }
 
-describe('any log', () => {
-  it('gives the results and the ticket counts that the model predicts', () => {
-    fc.assert(
-      fc.property(log, (values) => {
-        const [tickets, model] = [new Tickets(), new Model()];
-        for (const [index, entry] of [bootstrap(...POOLS), ...values].entries())
-          model.check(index + 1, entry, tickets.apply(index + 1, entry));
-        expect(tickets.events()).toMatchObject(
-          [...model.events].map(([id, event]) => ({ id, capacity: event.capacity, sold: event.sold.size, remaining: event.available() })),
-        );
-      }),
-      { numRuns: 2 * RUNS },
-    );
-  });
+const LOGS = SEEDS.map(drawLog);
 
-  it('applies each request once: repeats change nothing and are marked', () => {
-    fc.assert(
-      fc.property(log, (values) => {
-        const { results, tickets } = play(values);
-        const first = new Map<string, CommandResult>();
-        for (const { command, result, sale } of results) {
-          if (first.has(command.requestId)) expect(result.duplicate).toBe(true);
-          else first.set(command.requestId, result);
-          const undone = !result.ok ? /id_reused|cancelled|withdrawn/.test(result.reason) : result.op === 'buy' && result.voided;
-          // A repeated buy gets the corrected payment.
-          const payment = result.ok && result.op === 'buy' ? { payment: result.payment } : {};
-          if (result.duplicate && !undone) expect(result).toEqual({ ...first.get(command.requestId), ...payment, duplicate: true });
-          const committed = result.ok && result.op === 'buy' && !result.duplicate;
-          expect(tickets.sale(sale) !== null).toBe(committed);
-          if (committed)
-            expect(tickets.sale(sale)).toMatchObject({ sale, requestId: command.requestId, total: result.total, slot: result.slot });
-        }
-      }),
-      { numRuns: RUNS },
-    );
-  });
+function readState(tickets: Tickets) {
+  return [tickets.hash, tickets.events(), tickets.deadline, tickets.memberships, tickets.clerks.all(), tickets.shifts.list(null, 99)];
+}
 
-  it('gives the same state, results and hashes at every kiosk, also from a log that was sent as JSON', () => {
-    fc.assert(
-      fc.property(log, (values) => {
-        const here = play(values);
-        const there = play(values.map((entry) => valueSchema.parse(JSON.parse(JSON.stringify(entry)))));
-        expect(there.hashes).toEqual(here.hashes);
-        expect(there.results).toEqual(here.results);
-        expect(there.tickets.events()).toEqual(here.tickets.events());
-      }),
-      { numRuns: RUNS },
-    );
-  });
+it('random logs reach every outcome', () => {
+  const results = LOGS.flatMap(({ entries }) => entries.flatMap((entry) => entry.results));
+  const reached = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
+  const wanted = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
+  expect(wanted.filter((outcome) => !reached.has(outcome))).toEqual([]);
+});
 
-  it('does not change when all its commands are repeated from any kiosk', () => {
-    fc.assert(
-      fc.property(log, fc.integer({ min: 1, max: 9 }), (values, kiosk) => {
-        const { tickets, results } = play(values);
-        const before = tickets.events();
-        for (const { command } of results) {
-          const known = tickets.knownResult(command);
-          const [again] = tickets.apply(tickets.applied + 1, batch({ ...command, kiosk, clerk: 'bob', at: 1 }));
-          expect(again).toEqual({ ...known, duplicate: true });
-        }
-        expect(tickets.events()).toEqual(before);
-      }),
-      { numRuns: RUNS },
-    );
-  });
+it('a log gives the results, the sales and the ticket counts that the model predicts', () => {
+  for (const { seed, tickets, entries } of LOGS) {
+    const model = new Model();
+    for (const { slot, value, results } of entries) {
+      expect(() => model.check(slot, value, results), `seed ${seed}`).not.toThrow();
+      for (const id of results.map((_, index) => `${slot}.${index + 1}`))
+        expect(tickets.sale(id)?.requestId).toBe(model.sales.get(id)?.requestId);
+    }
+    for (const [id, { status, payment, receipt }] of model.sales)
+      expect(tickets.sale(id), `seed ${seed}`).toMatchObject({ status, payment, receipts: receipt.claims });
+    const counts = [...model.events].map(([id, pool]) => ({
+      id,
+      capacity: pool.capacity,
+      sold: pool.sold.size,
+      remaining: pool.available(),
+    }));
+    expect(tickets.events(), `seed ${seed}`).toMatchObject(counts);
+  }
+});
 
-  it('agrees with the answers given without the log: null for a new request, else what the log will answer', () => {
-    fc.assert(
-      fc.property(log, buyCommand, (values, command) => {
-        const { tickets } = play(values);
-        const before = tickets.knownResult(command);
-        const [result] = tickets.apply(tickets.applied + 1, batch(command));
-        expect(result!.duplicate === true).toBe(before !== null);
-        if (before !== null) expect(result).toEqual({ ...before, duplicate: true });
-        else expect(tickets.knownResult(command)).toEqual(result);
-      }),
-      { numRuns: RUNS },
-    );
-  });
+it('another kiosk computes the same from a log that was sent as JSON, even if it continues from snapshots', () => {
+  for (const { seed, tickets, entries } of LOGS.slice(0, 30)) {
+    let other = new Tickets();
+    let snapshot = other.snapshot();
+    const hashParts = () => snapshot.parts.map(({ bytes }) => createHash('sha1').update(bytes).digest('hex'));
+    let parts = hashParts();
+    for (const { slot, value, results, hash } of entries) {
+      expect([other.apply(slot, valueSchema.parse(throughJson(value))), other.hash], `seed ${seed}`).toEqual([results, hash]);
+      if ((slot + seed) % 15 !== 0) continue;
+      // Neither the state that made a snapshot nor the one that was restored from it may change it.
+      expect(hashParts()).toEqual(parts);
+      const original = other;
+      snapshot = original.snapshot();
+      parts = hashParts();
+      other = new Tickets(snapshot);
+      for (const later of entries.slice(slot, slot + 5)) original.apply(later.slot, later.value);
+    }
+    expect(readState(other), `seed ${seed}`).toEqual(readState(tickets));
+  }
+});
 
-  it('continues the same from a snapshot as without one', () => {
-    fc.assert(
-      fc.property(log, log, (before, after) => {
-        const { tickets } = play(before);
-        const snapshot = tickets.snapshot();
-        const bytes = JSON.stringify(snapshot.parts.map(({ kind, bytes: part }) => [kind, [...part]]));
-        const restored = new Tickets(snapshot);
-        const second = new Tickets(restored.snapshot());
-        for (const entry of after) {
-          const results = tickets.apply(tickets.applied + 1, entry);
-          for (const other of [restored, second]) expect(other.apply(other.applied + 1, entry)).toEqual(results);
-        }
-        for (const other of [restored, second]) {
-          expect(other.hash).toBe(tickets.hash);
-          expect(other.events()).toEqual(tickets.events());
-          expect(other.memberships).toEqual(tickets.memberships);
-          expect(other.clerks.all()).toEqual(tickets.clerks.all());
-          expect(other.shifts.list(null, 99)).toEqual(tickets.shifts.list(null, 99));
-        }
-        // Later changes must not change the snapshot.
-        expect(JSON.stringify(snapshot.parts.map(({ kind, bytes: part }) => [kind, [...part]]))).toBe(bytes);
-      }),
-      { numRuns: RUNS },
-    );
-  });
+it('a kiosk knows the result of exactly those commands that would be duplicates, and repeating them changes nothing', () => {
+  for (const { seed, entries } of LOGS.slice(0, 50)) {
+    const tickets = new Tickets();
+    for (const { slot, value } of entries) {
+      const [first] = commandsIn(value);
+      const known = first && tickets.knownResult(first);
+      const [result] = tickets.apply(slot, value);
+      if (known) expect(result, `seed ${seed}`).toEqual({ ...known, duplicate: true });
+      else expect(result?.duplicate, `seed ${seed}`).toBeUndefined();
+      if (first && !known && commandsIn(value).length === 1) expect(tickets.knownResult(first), `seed ${seed}`).toEqual(result);
+    }
+    const before = readState(tickets).slice(1);
+    for (const command of entries.flatMap(({ value }) => commandsIn(value))) {
+      const results = tickets.apply(tickets.applied + 1, batch({ ...command, kiosk: 9, clerk: 'eve', at: 0 }));
+      expect(results, `seed ${seed}`).toEqual([{ ...tickets.knownResult(command), duplicate: true }]);
+    }
+    expect(readState(tickets).slice(1), `seed ${seed}`).toEqual(before);
+  }
 });
