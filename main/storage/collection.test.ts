@@ -35,31 +35,31 @@ it('keeps what it acknowledged and nothing that it refused, through power cuts a
     // Each value begins with its id.
     let saved = ['a old'];
     let inFlight = saved;
-    const live = async (life: number, isChecked: boolean) => {
+    const runOnce = async (run: number, isChecked: boolean) => {
       const collection = open(`${MOUNT}/values.db`);
       if (isChecked) {
         const found = await collection.load();
-        expect([saved, inFlight], `seed ${seed}, life ${life}`).toContainEqual(found);
+        expect([saved, inFlight], `seed ${seed}, run ${run}`).toContainEqual(found);
         saved = found;
         inFlight = found;
       }
-      const trouble = random.pick(['end', 'EIO', 'ENOSPC'] as const);
-      const came = disk.plan(trouble, random.int(0, isChecked ? 12 : 20), '');
+      const fault = random.pick(['kill', 'EIO', 'ENOSPC'] as const);
+      const injected = disk.scheduleFault(fault, random.int(0, isChecked ? 12 : 20), '');
       const work = async () => {
         for (let turn = 0; turn < 6; turn += 1) {
           const id = random.pick(['a', 'b', 'c']);
-          const value = random.chance(0.3) ? [] : [`${id} ${life} ${turn} ${'ë'.repeat(random.int(0, 150))}`];
+          const value = random.chance(0.3) ? [] : [`${id} ${run} ${turn} ${'ë'.repeat(random.int(0, 150))}`];
           inFlight = [...saved.filter((one) => one[0] !== id), ...value].sort();
           const change = value[0] === undefined ? collection.remove(id) : collection.set(id, value[0]);
           saved = await change.then(() => inFlight).catch(() => saved);
           inFlight = saved;
         }
       };
-      await (trouble === 'end' ? Promise.race([came, work()]) : work());
+      await (fault === 'kill' ? Promise.race([injected, work()]) : work());
       await disk.restart(random.pick(['cut', 'kept']));
     };
-    // In the first life the trouble may come during the import.
-    for (let life = 0; life < 5; life += 1) await live(life, life > 0);
+    // In the first run the fault may hit the import.
+    for (let run = 0; run < 5; run += 1) await runOnce(run, run > 0);
     expect(logged, `seed ${seed}`).toEqual([]);
   }
 });

@@ -12,9 +12,9 @@ let options: StoreOptions;
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-history-'));
-  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
+  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'marks'), kiosk: 1, uid: 'uid00000' };
 });
-afterEach(() => rm(root, { recursive: true, force: true }));
+afterEach(() => close().then(() => rm(root, { recursive: true, force: true })));
 
 const BALLOT = { round: 7, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
 const HASH = 'a'.repeat(64);
@@ -51,8 +51,18 @@ async function journals(): Promise<string[]> {
   return (await readdir(options.folder)).filter((name) => name.endsWith('.db')).sort();
 }
 
+let current: Store | null = null;
+
+/** Opens the store, after closing the one that this test opened before. */
 async function reopen(): Promise<Store> {
-  return Store.open(options);
+  await close();
+  current = await Store.open(options);
+  return current;
+}
+
+async function close(): Promise<void> {
+  await current?.close();
+  current = null;
 }
 
 describe('an archive that is ahead of the journal after a crash', () => {
@@ -60,7 +70,7 @@ describe('an archive that is ahead of the journal after a crash', () => {
     const store = await reopen();
     await store.append([accept(1), accept(2), accept(3)]);
     await store.archive.append(entries(1, 3));
-    await store.close();
+    await close();
     const learned = (slot: number) => ({ t: 'learn', slot, ballot: BALLOT, value: { kind: 'no-op' } });
     const again = await reopen();
     // The journal itself knows of slots 1 and 2.
@@ -70,12 +80,11 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await again.append([overruled]);
     // Slots 5 and 6 were chosen by others before the slow disk had them.
     await again.archive.append(entries(4, 6));
-    await again.close();
+    await close();
     const known = [...first, overruled, learned(4), learned(5), learned(6)];
     for (let life = 0; life < 2; life += 1) {
       const next = await reopen();
       expect(next.takeState().records).toEqual(known);
-      await next.close();
     }
   });
 
@@ -83,20 +92,16 @@ describe('an archive that is ahead of the journal after a crash', () => {
     const store = await reopen();
     await store.append([accept(1), { ...accept(2), value: { kind: 'version', version: 2 } } as JournalRecord]);
     await store.archive.append(entries(1, 2));
-    await store.close();
     const again = await reopen();
     expect(again).toMatchObject({ rejoins: true, notes: [expect.stringContaining('hold different entries in slot 2')] });
-    await again.close();
   });
 
   it('stops the kiosk if an entry now has another result', async () => {
     const store = await reopen();
     await store.archive.append(entries(1, 3));
-    await store.close();
     const again = await reopen();
     const others = entries(1, 3).map((entry) => ({ ...entry, hash: 'b'.repeat(64) }));
     await expect(again.archive.append(others)).rejects.toThrow(/differ up to slot 3.*--rejoin/);
-    await again.close();
   });
 });
 
@@ -110,26 +115,24 @@ describe('snapshots on disk', () => {
     const after = await files('snapshot');
     expect(after.filter((name) => before.includes(name))).toHaveLength(1);
     expect(after).toHaveLength(3);
-    await store.close();
     const again = await reopen();
     const { snapshot: loaded } = again.takeState();
     expect(loaded?.slot).toBe(9);
     expect(texts(loaded)).toEqual(['head 9', 'never changed']);
     await again.saveSnapshot(snapshot(12, part('head 12'), loaded!.parts[1]!));
     expect((await files('snapshot')).filter((name) => before.includes(name))).toHaveLength(1);
-    await again.close();
   });
 
   it('leave the old snapshot if writing a new one is cut short (S16)', async () => {
     const store = await reopen();
     await store.saveSnapshot(snapshot(5, part('five')));
-    await store.close();
+    await close();
     const folder = path.join(options.folder, 'snapshot');
     await writeFile(path.join(folder, 'part-000000000008-00000.bin'), 'half of a part');
     await writeFile(path.join(folder, 'manifest-000000000008.db.new'), 'half of a manifest');
     const again = await reopen();
     expect(texts(again.takeState().snapshot)).toEqual(['five']);
-    await again.close();
+    await close();
     expect(await files('snapshot')).toHaveLength(2);
   });
 
@@ -137,13 +140,12 @@ describe('snapshots on disk', () => {
     const store = await reopen();
     await store.append([accept(1)]);
     await store.saveSnapshot(snapshot(5, part('five')));
-    await store.close();
+    await close();
     const [name = ''] = (await files('snapshot')).filter((file) => file.startsWith('part'));
     await writeFile(path.join(options.folder, 'snapshot', name), 'fivf');
     const again = await reopen();
     expect(again.rejoins).toBe(true);
     expect(again.notes.join()).toMatch(/part-.* is damaged or missing.*change readmit 1/);
-    await again.close();
   });
 });
 
@@ -158,38 +160,31 @@ describe('the journal below a snapshot', () => {
     // Slot 3 is above the snapshot: its file stays.
     await store.checkpoint([{ t: 'chosen', slot: 2 }]);
     expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
-    await store.close();
     const again = await reopen();
     const restored = again.takeState();
     expect(restored.promised.round).toBe(99);
     expect(restored.records).toEqual([{ t: 'chosen', slot: 2 }, accept(3), { t: 'chosen', slot: 2 }]);
     expect(restored.snapshot?.slot).toBe(2);
     await again.append([accept(4)]);
-    await again.close();
   });
 
   it('is summarized with the promises that its acceptances imply, also after a restart', async () => {
     const store = await reopen();
     await store.append([accept(1)]);
-    await store.close();
     const second = await reopen();
     await second.append([{ ...accept(2), ballot: { ...BALLOT, round: 8 } } as JournalRecord]);
     await second.saveSnapshot(snapshot(2, part('two')));
     await second.checkpoint([]);
     expect(await journals()).toEqual(['journal-000002.db']);
-    await second.close();
     const third = await reopen();
     expect(third.takeState().promised).toEqual({ ...BALLOT, round: 8 });
     await third.append([{ ...accept(3), ballot: { ...BALLOT, round: 9 } } as JournalRecord]);
     await third.saveSnapshot(snapshot(3, part('three')));
-    await third.close();
     const fourth = await reopen();
     await fourth.checkpoint([]);
     expect(await journals()).toEqual(['journal-000003.db']);
-    await fourth.close();
     const last = await reopen();
     expect(last.takeState().promised).toEqual({ ...BALLOT, round: 9 });
-    await last.close();
   });
 
   it('is reported missing if it is still needed, and so is its snapshot', async () => {
@@ -201,19 +196,18 @@ describe('the journal below a snapshot', () => {
       await store.append([accept(3)]);
       await store.checkpoint([]);
       expect(await journals()).toEqual(['journal-000001.db', 'journal-000002.db', 'journal-000003.db']);
-      await store.close();
+      await close();
     };
     await make();
     await rm(path.join(options.folder, 'journal-000001.db'));
     const lost = await reopen();
     expect(lost.notes.join()).toMatch(/lacks its segment 1/);
-    await lost.close();
+    await close();
     await rm(options.folder, { recursive: true });
     await make();
     await rm(path.join(options.folder, 'snapshot'), { recursive: true });
     const bare = await reopen();
     expect(bare.notes.join()).toMatch(/snapshot of slot 1.*is gone/);
-    await bare.close();
   });
 
   it('opens after a kill between writing the new file and deleting the old ones', async () => {
@@ -223,14 +217,13 @@ describe('the journal below a snapshot', () => {
     await store.saveSnapshot(snapshot(1, part('one')));
     await store.checkpoint([]);
     await store.append([accept(2)]);
-    await store.close();
+    await close();
     await writeFile(path.join(options.folder, 'journal-000001.db'), old);
     const again = await reopen();
     expect(again.rejoins).toBe(false);
     expect(again.takeState().records).toEqual([accept(1), accept(2)]);
     await again.checkpoint([]);
     expect(await journals()).toEqual(['journal-000002.db', 'journal-000003.db']);
-    await again.close();
   });
 });
 
@@ -241,7 +234,6 @@ describe('the archive', () => {
     await store.archive.append(entries(1, 6_000, padding));
     await store.archive.sync();
     expect((await files('archive')).length).toBeGreaterThan(2);
-    await store.close();
     store = await reopen();
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 6_000]);
     // The journal replays entries that are already here.
@@ -255,7 +247,6 @@ describe('the archive', () => {
     }
     expect((await store.archive.readBack(4_000, 10_000)).at(-1)?.slot).toBe(4_000);
     expect(await store.archive.read(6_011, 10)).toEqual([]);
-    await store.close();
   });
 
   it('gives pages of the requested size, but at least one entry, also from the open file', async () => {
@@ -282,7 +273,6 @@ describe('the archive', () => {
     ]);
     expect((await store.archive.readBack(500, 1))[0]?.slot).toBe(400);
     expect(await store.archive.read(401, 10)).toEqual([]);
-    await store.close();
   });
 
   it('reuses the buffer of the previous file', async () => {
@@ -300,7 +290,6 @@ describe('the archive', () => {
     expect(sealed).toBeGreaterThan(0);
     expect([first > 0, later]).toEqual([true, 0]);
     for (const slot of [1, 2_999, 3_001, 9_000]) expect((await store.archive.read(slot, 1)).map((read) => read.slot)).toEqual([slot]);
-    await store.close();
   });
 
   it('names folder, reason and remedy if it cannot be written', async () => {
@@ -310,18 +299,17 @@ describe('the archive', () => {
     const message = `could not write the history in ${folder} (ENOENT); check the disk, then restart this kiosk`;
     await expect(store.archive.append(entries(3, 4))).rejects.toThrow(message);
     await expect(store.archive.insert(entries(1, 2))).rejects.toThrow(message);
-    await store.close();
   });
 
   it('deletes unfinished files', async () => {
-    await (await reopen()).close();
+    await reopen();
+    await close();
     const unfinished = path.join(options.folder, 'archive', '000000000001-000000000009.db.new');
     await writeFile(unfinished, 'half');
     const store = await reopen();
     expect(await files('archive')).toEqual([]);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);
-    await store.close();
   });
 
   it('has a gap after a snapshot, until the missing pages are inserted', async () => {
@@ -334,11 +322,9 @@ describe('the archive', () => {
     // Overlaps the entries before the gap.
     await store.archive.insert(entries(4, 60));
     expect(store.archive.firstSlot).toBe(1);
-    await store.close();
     store = await reopen();
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 105]);
     for (const from of [1, 4, 10, 11, 61, 101]) expect((await store.archive.read(from, 100_000))[0]?.slot).toBe(from);
-    await store.close();
   });
 
   it('can fill the gaps around a few entries between two snapshots', async () => {
@@ -349,7 +335,6 @@ describe('the archive', () => {
     for (let first = store.archive.firstSlot; first > 1; first = store.archive.firstSlot)
       await store.archive.insert(entries(Math.max(1, first - 25), first - 1));
     for (let slot = 1; slot <= 42; slot += 1) expect(await store.archive.read(slot, 1)).toEqual([entry(slot)]);
-    await store.close();
   });
 
   it('accepts a page that overlaps its entries', async () => {
@@ -358,20 +343,19 @@ describe('the archive', () => {
     // The state of slot 12 was installed.
     await store.archive.insert(entries(6, 12));
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 12]);
-    await store.close();
   });
 
-  it('keeps the complete lines of a torn file, and sets a damaged file aside', async () => {
+  it('keeps the complete lines of a torn file, and quarantines a damaged file', async () => {
     let store = await reopen();
     await store.archive.append(entries(1, 10));
-    await store.close();
+    await close();
     const [open = ''] = await files('archive');
     const file = path.join(options.folder, 'archive', open);
     await truncate(file, (await readFile(file)).length - 30);
     store = await reopen();
     expect(store.archive.last).toBe(9);
     await store.archive.append(entries(10, 20));
-    await store.close();
+    await close();
     const [first = ''] = (await files('archive')).filter((name) => name.includes('-00000'));
     const sealed = path.join(options.folder, 'archive', first);
     const bytes = await readFile(sealed);
@@ -384,6 +368,5 @@ describe('the archive', () => {
     expect(store.rejoins).toBe(false);
     await store.archive.insert(entries(1, 9));
     expect(store.archive.firstSlot).toBe(1);
-    await store.close();
   });
 });

@@ -1,12 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { type Ballot, compareBallots, type Slot } from '../../shared/ballot';
+import { compareBallots, type Slot } from '../../shared/ballot';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { canonicalJson } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord, PersistedState } from '../log/journal';
 import type { Snapshot, SnapshotPart } from '../log/snapshot';
+import { ballot } from '../paxos/fixtures';
 import { Random } from '../simulator/random';
 import type { Store } from './store';
 import { Disk, MOUNT, mount, openStore } from './testing/disk';
@@ -15,18 +16,14 @@ skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, whic
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 200);
 const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** How often each kiosk is started, used, and ended somehow. */
-const LIVES = 12;
-const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/witnesses`, kiosk: 1, uid: 'uid00000' };
+/** The number of times that each kiosk is started, used and stopped. */
+const RUNS = 12;
+const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/marks`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
-/** One entry so large that it fills a file of the history. */
+/** This entry is large enough to fill a whole archive file. */
 const LARGE = { slot: 50, hash: HASH.padEnd(2 ** 20) };
 
-function ballot(round: number): Ballot {
-  return { round, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
-}
-
-/** The log: what is chosen in a slot is the same at all times. */
+/** Returns the entry that is chosen in a slot. It is always the same. */
 function entry(slot: Slot): AppliedEntry {
   const hash = slot === LARGE.slot ? LARGE.hash : `hash of ${slot}`;
   return { slot, ballot: ballot(1), value: { kind: 'version', version: slot }, results: [], hash };
@@ -40,48 +37,52 @@ function learned(slot: Slot): JournalRecord {
   return { t: 'learn', slot, ballot: entry(slot).ballot, value: entry(slot).value };
 }
 
-function textOf(snapshot: Snapshot | null): string {
+function formatSnapshot(snapshot: Snapshot | null): string {
   return canonicalJson(snapshot && { ...snapshot, parts: snapshot.parts.map(({ bytes }) => String(bytes)) });
 }
 
-/** Uses its storage at random, and knows what that has to give back. */
+/** Makes random calls to a store, and keeps track of what the store must return after a restart. */
 class Kiosk {
   private incarnation: string | null = null;
   private rejoins = false;
-  private retired: 'no' | 'perhaps' | 'yes' = 'no';
-  /** Of the journal: what was acknowledged, and what is being written. */
+  private retired: 'no' | 'maybe' | 'yes' = 'no';
+  /** The journal records that the store has acknowledged, and those that are being written. */
   private records: readonly JournalRecord[] = [];
   private writing: readonly JournalRecord[] = [];
-  /** The newest that was acknowledged, and the one that is being written. */
+  /** The newest snapshot that the store has acknowledged, and the one that is being written. */
   private snapshot: Snapshot | null = null;
   private saving: Snapshot | null = null;
-  /** Slots of the history: those that were given, written, and synced. */
+  /** The slots that were passed to the archive, those that it has written, and those that it has synced. */
   private given = new Set<Slot>();
   private written = new Set<Slot>();
   private synced = new Set<Slot>();
   private applied: Slot = 0;
   private count = 0;
-  /** How often it does so: no two kiosks are alike. */
-  private readonly checkpoints: number;
-  private readonly saves: number;
+  /** The probabilities of a checkpoint and of a snapshot in each step. They vary from seed to seed. */
+  private readonly checkpointChance: number;
+  private readonly snapshotChance: number;
 
   constructor(private readonly random: Random) {
-    this.checkpoints = random.pick([0.1, 0.3, 0.7]);
-    this.saves = random.pick([0.1, 0.3, 0.7]);
+    this.checkpointChance = random.pick([0.1, 0.3, 0.7]);
+    this.snapshotChance = random.pick([0.1, 0.3, 0.7]);
   }
 
-  async live(): Promise<void> {
+  async run(): Promise<void> {
     const { random } = this;
-    // Without its marker a journal that is emptied some day would pass for a fresh folder.
+    // Without this marker file, a journal that is later truncated would be mistaken for a new one.
     if (this.incarnation !== null && this.retired === 'no') expect(await readdir(OPTIONS.folder)).toContain('journal.exists');
     const store = await openStore(OPTIONS);
     await this.check(store);
     for (let turns = random.int(0, 12); turns > 0; turns -= 1) {
       const { applied } = this;
       const base = this.snapshot?.slot ?? 0;
-      const work = [random.chance(this.checkpoints) ? this.checkpoint(store) : this.append(store)];
+      const work = [random.chance(this.checkpointChance) ? this.checkpoint(store) : this.append(store)];
       if (random.chance(0.05)) work.push(this.install(store, applied + random.int(1, 20)));
-      else work.push(this.keepHistory(store, base), ...(applied > base && random.chance(this.saves) ? [this.save(store, applied)] : []));
+      else
+        work.push(
+          this.writeArchive(store, base),
+          ...(applied > base && random.chance(this.snapshotChance) ? [this.save(store, applied)] : []),
+        );
       await Promise.all(work);
     }
     if (random.chance(0.05)) await this.retire(store);
@@ -91,13 +92,13 @@ class Kiosk {
   private async check(store: Store): Promise<void> {
     const restored = store.takeState();
     const { incarnation, rejoins, notes } = store;
-    if (this.retired === 'yes' || (this.retired === 'perhaps' && incarnation !== this.incarnation)) {
+    if (this.retired === 'yes' || (this.retired === 'maybe' && incarnation !== this.incarnation)) {
       expect(incarnation).not.toBe(this.incarnation);
       Object.assign(this, new Kiosk(this.random), { rejoins: true });
     }
     expect({ incarnation, rejoins }, notes.join()).toEqual({ incarnation: this.incarnation ?? incarnation, rejoins: this.rejoins });
     const { snapshot, records } = restored;
-    expect([textOf(this.snapshot), textOf(this.saving)]).toContain(textOf(snapshot));
+    expect([formatSnapshot(this.snapshot), formatSnapshot(this.saving)]).toContain(formatSnapshot(snapshot));
     const history = await this.checkHistory(store);
     this.checkJournal(restored, history);
     Object.assign(this, { incarnation, retired: 'no', records, writing: [], snapshot, saving: null });
@@ -120,7 +121,10 @@ class Kiosk {
     return slots;
   }
 
-  /** It begins with what a checkpoint has left, and ends with what was being written, as far as it came, and what the history knows. */
+  /**
+   * The journal must consist of the records that no checkpoint has dropped, then a prefix of the interrupted write, and then the entries
+   * that were recovered from the archive.
+   */
   private checkJournal({ snapshot, promised, records }: PersistedState, history: ReadonlySet<Slot>): void {
     const found = records.map(canonicalJson);
     const first = this.records.findIndex((record) => canonicalJson(record) === found[0]);
@@ -142,7 +146,7 @@ class Kiosk {
     }
   }
 
-  /** What is done at the same time begins in any order. */
+  /** Yields a random number of times, so that concurrent operations start in any order. */
   private async pause(): Promise<void> {
     for (let turns = this.random.int(0, 20); turns > 0; turns -= 1) await null;
   }
@@ -160,20 +164,20 @@ class Kiosk {
   }
 
   private async write(store: Store, work: Promise<void>): Promise<void> {
-    await this.orNothingMore(store, work);
+    await this.awaitWrite(store, work);
     this.records = [...this.records, ...this.writing];
     this.writing = [];
   }
 
-  /** After the first failure nothing is acknowledged. */
-  private async orNothingMore(store: Store, work: Promise<void>): Promise<void> {
+  /** Awaits a write. If it fails, checks that the store refuses the next one too. */
+  private async awaitWrite(store: Store, work: Promise<void>): Promise<void> {
     await work.catch(async (error: Error) => {
       await expect(store.append([this.follow()])).rejects.toBe(error);
       throw error;
     });
   }
 
-  /** No two are the same. */
+  /** Returns a random record that differs from all earlier ones. */
   private record(): JournalRecord {
     const { random } = this;
     if (random.chance(0.2)) return this.follow();
@@ -184,14 +188,14 @@ class Kiosk {
     return { t: 'accept', slot, ballot: voted, value: entry(slot).value, chosen: this.snapshot?.slot ?? 0 };
   }
 
-  /** Stands for whatever a checkpoint has to say again. */
+  /** Returns a record that stands for the state that a checkpoint must repeat. */
   private follow(): JournalRecord {
     this.count += 1;
     return { t: 'follow', generation: this.count, recovery: 'r'.repeat(this.random.int(1, 80)) };
   }
 
-  /** What is applied now, or what is missing below a snapshot. */
-  private async keepHistory({ archive }: Store, base: Slot): Promise<void> {
+  /** Appends newly applied entries to the archive, or inserts entries that are missing below a snapshot. */
+  private async writeArchive({ archive }: Store, base: Slot): Promise<void> {
     const { random } = this;
     const first = archive.last >= base ? archive.firstSlot : base + 1;
     if (first > 1 && random.chance(0.5)) {
@@ -218,53 +222,53 @@ class Kiosk {
       return { kind: 'sales', bytes: Buffer.from(`part ${index} of ${slot} `.repeat(random.int(1, 100))) };
     });
     this.saving = { slot, hash: HASH, parts: [...old, ...made] };
-    await this.orNothingMore(store, store.saveSnapshot(this.saving));
+    await this.awaitWrite(store, store.saveSnapshot(this.saving));
     this.snapshot = this.saving;
     for (const each of written) this.synced.add(each);
   }
 
-  /** Another kiosk's snapshot, which is ahead. */
+  /** Installs a snapshot from another kiosk, which is ahead of this one. */
   private async install(store: Store, slot: Slot): Promise<void> {
     await this.save(store, slot);
     this.applied = slot;
   }
 
   private async retire(store: Store): Promise<void> {
-    this.retired = 'perhaps';
+    this.retired = 'maybe';
     await store.retire('a test');
     this.retired = 'yes';
   }
 }
 
-/** One life of a kiosk, which ends by itself, in the middle of anything, or because the disk reports an error. */
-async function live(kiosk: Kiosk, disk: Disk, random: Random): Promise<void> {
-  const trouble = random.pick(['end', 'end', 'end', 'EIO', 'ENOSPC'] as const);
-  let came = false;
+/** Runs a kiosk until it finishes, is killed at a random call, or gets an error from the disk. */
+async function runUntilFault(kiosk: Kiosk, disk: Disk, random: Random): Promise<void> {
+  const fault = random.pick(['kill', 'kill', 'kill', 'EIO', 'ENOSPC'] as const);
+  let wasInjected = false;
   const end = disk
-    .plan(trouble, random.int(0, random.pick([30, 150])), random.pick(['', 'sync ']) + (trouble === 'end' ? MOUNT : OPTIONS.folder))
+    .scheduleFault(fault, random.int(0, random.pick([30, 150])), random.pick(['', 'sync ']) + (fault === 'kill' ? MOUNT : OPTIONS.folder))
     .then(() => {
-      came = true;
-      return trouble === 'end' ? null : new Promise(() => {});
+      wasInjected = true;
+      return fault === 'kill' ? null : new Promise(() => {});
     });
-  const refusal = kiosk.live().then(
+  const outcome = kiosk.run().then(
     () => null,
     (error: Error) => error,
   );
-  const refused = await Promise.race([end, refusal]);
-  if (came && trouble !== 'end') expect(refused).toMatchObject({ fault: 'io' });
-  else if (refused !== null) throw refused;
+  const failure = await Promise.race([end, outcome]);
+  if (wasInjected && fault !== 'kill') expect(failure).toMatchObject({ fault: 'io' });
+  else if (failure !== null) throw failure;
 }
 
-it(`what storage acknowledged outlives power cuts, kills and disk errors at any call, in ${SEEDS} seeds from ${FIRST} on`, async () => {
+it(`what storage acknowledged survives power cuts, kills and disk errors at any call, in ${SEEDS} seeds from ${FIRST} on`, async () => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed += 1) {
     const random = new Random(seed);
     const disk = new Disk(random);
     mount(disk);
     const kiosk = new Kiosk(random);
-    for (let life = 1; life <= LIVES; life += 1) {
-      await live(kiosk, disk, random).catch((error: Error) => {
+    for (let run = 1; run <= RUNS; run += 1) {
+      await runUntilFault(kiosk, disk, random).catch((error: Error) => {
         const calls = disk.calls.slice(-150).join('\n');
-        throw new Error(`life ${life} (repeat: QK_FIRST_SEED=${seed} QK_SEEDS=1), after these calls:\n${calls}\n${error.stack}`);
+        throw new Error(`run ${run} (repeat: QK_FIRST_SEED=${seed} QK_SEEDS=1), after these calls:\n${calls}\n${error.stack}`);
       });
       await disk.restart(random.chance(0.7) ? 'cut' : 'kept');
     }

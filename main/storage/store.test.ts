@@ -1,13 +1,16 @@
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import type { JournalRecord } from '../log/journal';
+import { ballot } from '../paxos/fixtures';
+import { batch, buy } from '../tickets/fixtures';
 import { StorageError, Store, type StoreOptions } from './index';
-import { scan } from './line';
+import { encodeLine, lineBytes, scan } from './line';
 import { lockAddress } from './lock';
 import { spyOnSync } from './testing/sync';
 
@@ -16,28 +19,12 @@ let options: StoreOptions;
 
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
-  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'witnesses'), kiosk: 1, uid: 'uid00000' };
+  options = { folder: path.join(root, 'kiosk-1'), marksFolder: path.join(root, 'marks'), kiosk: 1, uid: 'uid00000' };
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
-function ballot(round: number) {
-  return { round, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
-}
-
-function accept(slot: number, text = 'ann'): JournalRecord {
-  return {
-    t: 'accept',
-    slot,
-    ballot: ballot(slot),
-    chosen: slot - 1,
-    value: {
-      kind: 'batch',
-      at: 0,
-      commands: [
-        { op: 'buy', requestId: `r${slot}`, kiosk: 1, clerk: text, issued: 0, at: 0, items: [{ event: 'demo', category: 'adult', n: 1 }] },
-      ],
-    },
-  };
+function accept(slot: number, clerk = 'ann'): JournalRecord {
+  return { t: 'accept', slot, ballot: ballot(slot), chosen: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
 }
 
 /** Writes groups of records, closes the store, and returns the records. */
@@ -53,7 +40,7 @@ async function cutPower(): Promise<void> {
   await rm(options.marksFolder, { recursive: true });
 }
 
-async function reopened(): Promise<{ records: readonly JournalRecord[]; notes: readonly string[]; incarnation: string }> {
+async function reopen(): Promise<{ records: readonly JournalRecord[]; notes: readonly string[]; incarnation: string }> {
   const store = await Store.open(options);
   const { notes, incarnation } = store;
   const { records } = store.takeState();
@@ -61,10 +48,10 @@ async function reopened(): Promise<{ records: readonly JournalRecord[]; notes: r
   return { records, notes, incarnation };
 }
 
-/** Expects that damaged data are set aside, and that the kiosk joins as a new incarnation that founds nothing. */
-async function expectRejoin(before: string, words: RegExp): Promise<void> {
+/** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
+async function expectRejoin(before: string, reason: RegExp): Promise<void> {
   const store = await Store.open(options);
-  expect(store.notes.join()).toMatch(words);
+  expect(store.notes.join()).toMatch(reason);
   expect(store.rejoins).toBe(true);
   expect(store.incarnation).not.toBe(before);
   expect(store.takeState()).toMatchObject({ snapshot: null, records: [] });
@@ -72,11 +59,11 @@ async function expectRejoin(before: string, words: RegExp): Promise<void> {
   // All files are kept.
   const kept = await readdir(path.join(options.folder, 'aside'));
   expect(kept.length).toBeGreaterThan(0);
-  const again = await reopened();
+  const again = await reopen();
   expect(again).toMatchObject({ incarnation: store.incarnation, records: [], notes: [] });
 }
 
-async function incarnationOf(): Promise<string> {
+async function readIncarnation(): Promise<string> {
   return (JSON.parse(await readFile(path.join(options.folder, 'journal.exists'), 'utf8')) as { incarnation: string }).incarnation;
 }
 
@@ -91,7 +78,7 @@ describe('the journal', () => {
     await first.append([{ t: 'chosen', slot: 2 }]);
     const { incarnation } = first;
     await first.close();
-    const again = await reopened();
+    const again = await reopen();
     expect(again.incarnation).toBe(incarnation);
     expect(again.records).toEqual([
       { t: 'promise', ballot: ballot(3) },
@@ -106,9 +93,9 @@ describe('the journal', () => {
     const groups = Array.from({ length: 12 }, (_, group) => Array.from({ length: 1_000 }, (_, index) => accept(group * 1_000 + index + 1)));
     const records = await fill(groups);
     expect((await readdir(options.folder)).filter((name) => name.endsWith('.db'))).toHaveLength(3);
-    expect((await reopened()).records).toEqual(records);
+    expect((await reopen()).records).toEqual(records);
     await rm(journalFile(2));
-    await expectRejoin(await incarnationOf(), /lacks its segment 2/);
+    await expectRejoin(await readIncarnation(), /lacks its segment 2/);
   });
 
   it('does not resolve an append before it is durable', async () => {
@@ -181,20 +168,10 @@ describe('a damaged journal (S13)', () => {
     const bytes = await readFile(journalFile());
     const whole = [0, ...[...bytes.entries()].filter(([, byte]) => byte === 0x0a).map(([at]) => at + 1)];
     const lastGroup = whole[whole.length - 4]!;
-    for (let length = lastGroup; length <= bytes.length; length += 1) {
-      const result = scan(bytes.subarray(0, length));
-      // A line that lacks only its newline counts.
-      const expected = whole.filter((end) => end > 0 && end <= length + 1).length;
-      expect({ length, tail: result.tail === 'damaged', payloads: result.payloads.length }).toEqual({
-        length,
-        tail: false,
-        payloads: expected,
-      });
-    }
     for (const length of [lastGroup, lastGroup + 1, lastGroup + 40, bytes.length - 300, bytes.length - 2, bytes.length - 1]) {
       await writeFile(journalFile(), bytes.subarray(0, length));
       await cutPower();
-      const again = await reopened();
+      const again = await reopen();
       expect(records.slice(0, again.records.length)).toEqual(again.records);
       expect(again.records.length).toBeGreaterThanOrEqual(3);
       if (length > lastGroup && length < bytes.length - 1) expect(again.notes.join()).toMatch(/cut short by a crash/);
@@ -206,7 +183,7 @@ describe('a damaged journal (S13)', () => {
     const bytes = await readFile(journalFile());
     const middle = Buffer.concat([bytes.subarray(0, 700), bytes.subarray(705)]);
     await writeFile(journalFile(), middle);
-    await expectRejoin(await incarnationOf(), /is damaged at byte/);
+    await expectRejoin(await readIncarnation(), /is damaged at byte/);
   });
 
   it('of 300 records is refused after any single bit flip', { timeout: 120_000 }, async () => {
@@ -238,6 +215,7 @@ describe('a damaged journal (S13)', () => {
     const lastGroup = ends[ends.length - 1 - longGroups().at(-1)!.length]!;
     for (let length = bytes.length; length >= lastGroup; length -= 1) {
       const result = scan(bytes.subarray(0, length));
+      // A line that lacks only its newline counts as complete.
       const whole = ends.filter((end) => end <= length + 1).length;
       expect({ length, tail: result.tail === 'damaged', payloads: result.payloads.length }).toEqual({
         length,
@@ -258,7 +236,7 @@ describe('a damaged journal (S13)', () => {
     await fill(longGroups());
     const bytes = await readFile(journalFile());
     const marker = await readFile(path.join(options.folder, 'journal.exists'));
-    const incarnation = await incarnationOf();
+    const incarnation = await readIncarnation();
     const step = Math.max(1, Math.floor((bytes.length * 8) / 500));
     let flips = 0;
     for (let bit = 3; bit < bytes.length * 8 && flips < 500; bit += step, flips += 1) {
@@ -285,25 +263,25 @@ describe('a damaged journal (S13)', () => {
     const tail = Buffer.from(bytes);
     tail.fill(0, (sectors - 3) * 512, (sectors - 1) * 512);
     await writeFile(journalFile(), tail);
-    const again = await reopened();
+    const again = await reopen();
     expect(again.records.length).toBeLessThan(records.length);
     expect(again.records.length).toBeGreaterThanOrEqual(3);
     expect(records.slice(0, again.records.length)).toEqual(again.records);
     const early = Buffer.from(bytes);
     early.fill(0, 512, 1024);
     await writeFile(journalFile(), early);
-    await expectRejoin(await incarnationOf(), /is damaged/);
+    await expectRejoin(await readIncarnation(), /is damaged/);
   });
 
   it.each([
     ['repeated', [0, 1, 2, 2]],
     ['swapped', [0, 2, 1]],
-  ])('with %s lines is set aside before NeDB can tidy them up', async (_, order) => {
+  ])('with %s lines is quarantined before NeDB can tidy them up', async (_, order) => {
     await fill([[accept(1)], [accept(2)]]);
     const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
     const damaged = order.map((index) => lines[index]).join('');
     await writeFile(journalFile(), damaged);
-    await expectRejoin(await incarnationOf(), /holds record 3 after/);
+    await expectRejoin(await readIncarnation(), /holds record 3 after/);
     expect(await readFile(path.join(options.folder, 'aside/1/journal-000001.db'), 'utf8')).toBe(damaged);
   });
 
@@ -311,15 +289,15 @@ describe('a damaged journal (S13)', () => {
     const records = await fill(groups);
     const bytes = await readFile(journalFile());
     await writeFile(journalFile(), Buffer.concat([bytes, Buffer.alloc(4096)]));
-    expect((await reopened()).records).toEqual(records);
+    expect((await reopen()).records).toEqual(records);
   });
 
   it('that was emptied or deleted is not taken for a new folder (S14)', async () => {
     await fill(groups);
     await truncate(journalFile(), 0);
-    await expectRejoin(await incarnationOf(), /is empty/);
+    await expectRejoin(await readIncarnation(), /is empty/);
     await rm(journalFile());
-    await expectRejoin(await incarnationOf(), /journal is gone/);
+    await expectRejoin(await readIncarnation(), /journal is gone/);
   });
 
   it('that was emptied after a checkpoint is not taken for a new folder either', async () => {
@@ -337,7 +315,7 @@ describe('a damaged journal (S13)', () => {
     await rm(path.join(options.folder, 'journal.exists'));
     const bytes = await readFile(journalFile());
     await writeFile(journalFile(), bytes.subarray(0, 20));
-    expect((await reopened()).records).toEqual([]);
+    expect((await reopen()).records).toEqual([]);
   });
 
   it('with records of a newer program is refused and stays: they may be votes', async () => {
@@ -352,7 +330,6 @@ describe('a damaged journal (S13)', () => {
 
   it('of a newer version is refused with the remedy', async () => {
     await fill([]);
-    const { encodeLine, lineBytes } = await import('./line');
     const payload = JSON.stringify({ _id: 1, h: { version: 99 } });
     await writeFile(journalFile(), `${encodeLine(payload, lineBytes(payload))}\n`);
     await expect(Store.open(options)).rejects.toThrow(/newer version.*update this kiosk/);
@@ -376,7 +353,7 @@ describe('a data folder', () => {
 
   it('that was copied to another machine does not vote under its old identity', async () => {
     await fill([[accept(1)]]);
-    const before = await incarnationOf();
+    const before = await readIncarnation();
     const machine = path.join(root, 'other machine');
     const copy = path.join(machine, 'kiosk-1');
     await cp(options.folder, copy, { recursive: true });
@@ -385,13 +362,13 @@ describe('a data folder', () => {
   });
 
   it.each([
-    ['file by file', 'witnesses', () => true],
+    ['file by file', 'marks', () => true],
     ['file by file, by a user without a home folder', '/proc/none', () => true],
-    ['without its marker', 'witnesses', (name: string) => name.endsWith('.db')],
+    ['without its marker', 'marks', (name: string) => name.endsWith('.db')],
   ])('that was restored from an old copy, %s, is recognized', async (_, marksFolder, isTaken) => {
     options = { ...options, marksFolder: path.resolve(root, marksFolder) };
     await fill([[accept(1)]]);
-    const before = await incarnationOf();
+    const before = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
     await fill([[accept(2)]]);
@@ -406,7 +383,7 @@ describe('a data folder', () => {
 
   it('that was restored with the whole home folder is recognized as a copy', async () => {
     await fill([[accept(1)]]);
-    const before = await incarnationOf();
+    const before = await readIncarnation();
     const copy = await mkdtemp(path.join(os.tmpdir(), 'qk-store-'));
     await cp(root, copy, { recursive: true, preserveTimestamps: true });
     await fill([[accept(2)]]);
@@ -416,9 +393,9 @@ describe('a data folder', () => {
     await expectRejoin(before, /is a copy/);
   });
 
-  it('that was restored is recognized as a copy even without a witness file', async () => {
+  it('that was restored is recognized as a copy even without a high-water mark', async () => {
     await fill([[accept(1)]]);
-    const before = await incarnationOf();
+    const before = await readIncarnation();
     const copy = path.join(root, 'copy');
     await cp(options.folder, copy, { recursive: true });
     await rm(options.marksFolder, { recursive: true });
@@ -432,18 +409,18 @@ describe('a data folder', () => {
     const copy = path.join(root, 'copy');
     await rename(options.folder, copy);
     await cp(copy, options.folder, { recursive: true });
-    expect((await reopened()).records).toEqual(records);
+    expect((await reopen()).records).toEqual(records);
     const moved = path.join(root, 'moved');
     await rm(options.folder, { recursive: true });
     await rename(copy, moved);
     options = { ...options, folder: moved };
-    expect((await reopened()).records).toEqual(records);
+    expect((await reopen()).records).toEqual(records);
     // A move to another disk: copied, and deleted here.
     const disk = path.join(root, 'disk');
     await cp(moved, disk, { recursive: true });
     await rm(moved, { recursive: true });
     options = { ...options, folder: disk };
-    expect((await reopened()).records).toEqual(records);
+    expect((await reopen()).records).toEqual(records);
   });
 
   it('is not used beside a copy of it, which would vote a second time', async () => {
@@ -492,7 +469,7 @@ describe('a data folder', () => {
     await given.close();
   });
 
-  it('that must not vote again is set aside at the next start', async () => {
+  it('that must not vote again is quarantined at the next start', async () => {
     const store = await Store.open(options);
     await store.append([accept(1)]);
     await store.retire('its disk has lost data');
@@ -504,8 +481,6 @@ describe('a data folder', () => {
     const store = await Store.open(options);
     await expect(Store.open(options)).rejects.toMatchObject({ fault: 'locked' });
     await store.close();
-    const { createHash } = await import('node:crypto');
-    const { realpath } = await import('node:fs/promises');
     const name = `quorum-kiosk-${createHash('sha256')
       .update(await realpath(options.folder))
       .digest('hex')

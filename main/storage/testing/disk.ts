@@ -5,18 +5,18 @@ import { Readable, Writable } from 'node:stream';
 import { vi } from 'vitest';
 import type { Random } from '../../simulator/random';
 
-/** Whatever is below it is on the simulated disk. */
+/** All paths below this folder are on the simulated disk. */
 export const MOUNT = '/simulated-disk';
 const SECTOR_BYTES = 512;
 const FIRST_DESCRIPTOR = 1_000_000;
 const EMPTY = Buffer.alloc(0);
 
 class File {
-  /** What processes see. */
+  /** The contents that a read returns. */
   bytes: Buffer = EMPTY;
-  /** What is on the disk for certain. */
+  /** The contents at the last sync, which survive a power cut. */
   synced: Buffer = EMPTY;
-  /** What it was after each write since then. */
+  /** The contents after each write since the last sync. */
   unsynced: Buffer[] = [];
 
   constructor(readonly inode: number) {}
@@ -26,7 +26,7 @@ class File {
     this.unsynced.push(bytes);
   }
 
-  /** Makes durable what it was when the sync began. */
+  /** Makes `bytes`, the contents at the start of the sync, durable. */
   sync(bytes: Buffer): void {
     const at = this.unsynced.indexOf(bytes);
     if (at === -1) return;
@@ -34,7 +34,7 @@ class File {
     this.unsynced.splice(0, at + 1);
   }
 
-  /** Any of the writes may be there, the last one in part, and its length without its last sectors. */
+  /** Keeps a random prefix of the unsynced writes. The last of them may be cut short, or have zeros in place of its last sectors. */
   losePower(random: Random): void {
     const { synced } = this;
     let bytes = random.pick([synced, ...this.unsynced]);
@@ -51,12 +51,12 @@ class File {
 
 class Folder {
   names = new Map<string, File | Folder>();
-  private readonly synced = new Map<string, Naming>();
+  private readonly synced = new Map<string, DirectoryChange>();
 
   constructor(readonly inode: number) {}
 
-  sync(naming: Naming): void {
-    if ((this.synced.get(naming.name)?.number ?? 0) < naming.number) this.synced.set(naming.name, naming);
+  sync(change: DirectoryChange): void {
+    if ((this.synced.get(change.name)?.number ?? 0) < change.number) this.synced.set(change.name, change);
   }
 
   losePower(random: Random): void {
@@ -65,70 +65,70 @@ class Folder {
   }
 }
 
-/** A name that was given, or taken away (null). */
-interface Naming {
+/** A change to a directory entry. A null node means that the entry was removed. */
+interface DirectoryChange {
   readonly number: number;
   readonly folder: Folder;
   readonly name: string;
   readonly node: File | Folder | null;
 }
 
-interface Opened {
+interface OpenFile {
   readonly file: string;
   readonly node: File | Folder;
   readonly appends: boolean;
 }
 
-/** The process ends, or the disk reports an error. */
-export type Trouble = 'end' | 'EIO' | 'ENOSPC';
+/** The process is killed, or the disk reports an error. */
+export type Fault = 'kill' | 'EIO' | 'ENOSPC';
 
 /**
- * A disk in memory under `node:fs`, for paths below MOUNT. A power cut leaves what was synced, and anything of the rest: a file
- * needs its own sync, and its name that of the folder. Trouble comes at a chosen call that changes something.
+ * An in-memory disk behind `node:fs`, for the paths below MOUNT. A power cut keeps everything that was synced, and a random part of the
+ * rest. As in POSIX, syncing a file makes its contents durable, but only syncing its folder makes its name durable.
  */
 export class Disk {
   private readonly root = new Folder(1);
   private numbers = 1;
-  /** Not synced yet; those of one rename belong together. */
-  private namings: (readonly Naming[])[] = [];
-  private readonly open = new Map<number, Opened>();
-  /** What was done to it, for whoever looks for a fault. */
+  /** The directory changes that are not synced yet. The two changes of a rename form one atomic group. */
+  private changes: (readonly DirectoryChange[])[] = [];
+  private readonly open = new Map<number, OpenFile>();
+  /** A trace of all modifying calls, for the message of a failed test. */
   readonly calls: string[] = [];
-  private trouble: { readonly kind: Trouble; calls: number; readonly words: string; readonly onTrouble: () => void } | null = null;
+  private fault: { readonly kind: Fault; calls: number; readonly pattern: string; readonly onFault: () => void } | null = null;
   private process = 1;
-  /** The process has ended: its calls never come back. */
+  /** Whether the process was killed. Its calls then never return. */
   private ended = false;
 
   constructor(private readonly random: Random) {}
 
-  /** Resolves when the trouble has come: after so many calls that change something, at the next one that has these words. */
-  plan(kind: Trouble, calls: number, words: string): Promise<void> {
-    return new Promise((onTrouble) => {
-      this.trouble = { kind, calls, words, onTrouble };
+  /** Skips `calls` modifying calls, and injects a fault into the next one whose trace line contains `pattern`. Resolves at that moment. */
+  scheduleFault(kind: Fault, calls: number, pattern: string): Promise<void> {
+    return new Promise((onFault) => {
+      this.fault = { kind, calls, pattern, onFault };
     });
   }
 
-  /** For the next process. */
+  /** Kills the process, with or without a power cut, and prepares the disk for the next one. */
   async restart(power: 'cut' | 'kept'): Promise<void> {
     this.ended = true;
-    // What the old process still does on its own ends here.
+    // Let the old process run until it blocks in its next call.
     await new Promise(setImmediate);
     this.calls.push(`  power ${power}`);
     if (power === 'cut') this.losePower();
     this.open.clear();
-    this.trouble = null;
+    this.fault = null;
     this.process += 1;
     this.ended = false;
   }
 
   private losePower(): void {
     const kept = this.random.pick([0, 0.5, 1]);
-    for (const namings of this.namings) if (this.random.chance(kept)) for (const naming of namings) naming.folder.sync(naming);
-    this.namings = [];
+    for (const changes of this.changes) if (this.random.chance(kept)) for (const change of changes) change.folder.sync(change);
+    this.changes = [];
     this.root.losePower(this.random);
   }
 
-  /** A call by a thread of its own: several that are under way end in any order. */
+  /** Runs a call after a random delay, like Node's thread pool, so that concurrent calls complete in any order. */
   async call<T>(work: () => T): Promise<T> {
     const { process } = this;
     for (let turns = this.random.int(0, 3); turns > 0; turns -= 1) await null;
@@ -138,18 +138,21 @@ export class Disk {
     return this.ended ? new Promise(() => {}) : result;
   }
 
-  /** To be called before something changes; false if the process has ended by now. @throws the disk's error */
-  private changes(...words: readonly unknown[]): boolean {
-    const { trouble } = this;
-    const call = words.join(' ');
+  /**
+   * Traces a modifying call, and injects the scheduled fault if it is due. Returns false if the process has been killed.
+   * @throws the injected error
+   */
+  private mayModify(...parts: readonly unknown[]): boolean {
+    const { fault } = this;
+    const call = parts.join(' ');
     this.calls.push(call.replaceAll(`${MOUNT}/`, ''));
-    if (trouble === null || this.ended) return !this.ended;
-    trouble.calls -= 1;
-    if (trouble.calls >= 0 || !call.includes(trouble.words)) return true;
-    this.trouble = null;
-    this.calls.push(`  ${trouble.kind}`);
-    trouble.onTrouble();
-    if (trouble.kind !== 'end') throw refusal(trouble.kind);
+    if (fault === null || this.ended) return !this.ended;
+    fault.calls -= 1;
+    if (fault.calls >= 0 || !call.includes(fault.pattern)) return true;
+    this.fault = null;
+    this.calls.push(`  ${fault.kind}`);
+    fault.onFault();
+    if (fault.kind !== 'kill') throw systemError(fault.kind);
     this.ended = true;
     return false;
   }
@@ -164,18 +167,18 @@ export class Disk {
 
   private get(file: string): File | Folder {
     const node = this.find(file);
-    if (node === undefined) throw refusal('ENOENT');
+    if (node === undefined) throw systemError('ENOENT');
     return node;
   }
 
-  private name(...changes: readonly (readonly [file: string, node: File | Folder | null])[]): void {
-    if (!this.changes('name', ...changes.map(([file, node]) => (node === null ? `not ${file}` : file)))) return;
+  private link(...entries: readonly (readonly [file: string, node: File | Folder | null])[]): void {
+    if (!this.mayModify('name', ...entries.map(([file, node]) => (node === null ? `not ${file}` : file)))) return;
     const number = this.nextNumber();
-    const namings = changes.map(([file, node]) => {
+    const changes = entries.map(([file, node]) => {
       return { number, folder: this.get(path.dirname(file)) as Folder, name: path.basename(file), node };
     });
-    this.namings.push(namings);
-    for (const { folder, name, node } of namings) {
+    this.changes.push(changes);
+    for (const { folder, name, node } of changes) {
       if (node === null) folder.names.delete(name);
       else folder.names.set(name, node);
     }
@@ -183,7 +186,7 @@ export class Disk {
 
   read(file: string): Buffer {
     const node = this.get(file);
-    if (node instanceof Folder) throw refusal('EISDIR');
+    if (node instanceof Folder) throw systemError('EISDIR');
     return Buffer.from(node.bytes);
   }
 
@@ -199,29 +202,29 @@ export class Disk {
 
   make(folder: string, { recursive = false } = {}): void {
     const exists = this.find(folder) !== undefined;
-    if (exists && !recursive) throw refusal('EEXIST');
+    if (exists && !recursive) throw systemError('EEXIST');
     if (exists) return;
     if (recursive) this.make(path.dirname(folder), { recursive });
-    this.name([folder, new Folder(this.nextNumber())]);
+    this.link([folder, new Folder(this.nextNumber())]);
   }
 
   remove(file: string, { force = false } = {}): void {
-    if (this.find(file) !== undefined) this.name([file, null]);
-    else if (!force) throw refusal('ENOENT');
+    if (this.find(file) !== undefined) this.link([file, null]);
+    else if (!force) throw systemError('ENOENT');
   }
 
   rename(from: string, to: string): void {
-    this.name([from, null], [to, this.get(from)]);
+    this.link([from, null], [to, this.get(from)]);
   }
 
   openFile(file: string, flags: string | number): number {
     const how = typeof flags === 'number' ? flags : FLAGS[flags]!;
     let node = this.find(file);
     if (node === undefined) {
-      if ((how & fs.constants.O_CREAT) === 0) throw refusal('ENOENT');
+      if ((how & fs.constants.O_CREAT) === 0) throw systemError('ENOENT');
       node = new File(this.nextNumber());
-      this.name([file, node]);
-    } else if (node instanceof File && (how & fs.constants.O_TRUNC) !== 0 && this.changes('empty', file)) node.set(EMPTY);
+      this.link([file, node]);
+    } else if (node instanceof File && (how & fs.constants.O_TRUNC) !== 0 && this.mayModify('empty', file)) node.set(EMPTY);
     const descriptor = FIRST_DESCRIPTOR + this.nextNumber();
     this.open.set(descriptor, { file, node, appends: (how & fs.constants.O_APPEND) !== 0 });
     return descriptor;
@@ -231,7 +234,7 @@ export class Disk {
     this.open.delete(descriptor);
   }
 
-  /** Returns how many of the bytes were written: not all, now and then, where the file grows. */
+  /** Returns the number of bytes written. A write that extends the file is sometimes short. */
   write(descriptor: number, bytes: Buffer, position: number | null): number {
     const { file, node, appends } = this.at(descriptor);
     const before = (node as File).bytes;
@@ -241,7 +244,7 @@ export class Disk {
       return length;
     };
     try {
-      if (!this.changes('write', file, at, bytes.length)) return bytes.length;
+      if (!this.mayModify('write', file, at, bytes.length)) return bytes.length;
     } catch (error) {
       put(this.random.int(0, bytes.length - 1));
       throw error;
@@ -253,24 +256,24 @@ export class Disk {
   truncate(file: string | number, length: number): void {
     const opened = typeof file === 'number' ? this.at(file) : { file, node: this.get(file) };
     const node = opened.node as File;
-    if (this.changes('truncate', opened.file, length)) node.set(node.bytes.subarray(0, length));
+    if (this.mayModify('truncate', opened.file, length)) node.set(node.bytes.subarray(0, length));
   }
 
   async sync(descriptor: number): Promise<void> {
     const { file, node } = this.at(descriptor);
     const written = node instanceof File ? node.bytes : EMPTY;
-    const named = this.namings.filter((namings) => namings.some(({ folder }) => folder === node));
+    const named = this.changes.filter((changes) => changes.some(({ folder }) => folder === node));
     await this.call(() => {
       try {
-        if (!this.changes('sync', file)) return;
+        if (!this.mayModify('sync', file)) return;
       } catch (error) {
-        // The kernel takes the pages for clean from here on: no later sync writes them (fsyncgate).
+        // After a failed sync the kernel marks the pages clean, so no later sync writes them ("fsyncgate").
         if (node instanceof File) node.unsynced = [];
         throw error;
       }
       if (node instanceof File) node.sync(written);
-      for (const naming of named.flat()) naming.folder.sync(naming);
-      this.namings = this.namings.filter((namings) => !named.includes(namings));
+      for (const change of named.flat()) change.folder.sync(change);
+      this.changes = this.changes.filter((changes) => !named.includes(changes));
     });
   }
 
@@ -278,9 +281,9 @@ export class Disk {
     return (this.at(descriptor).node as File).bytes.copy(into, 0, position);
   }
 
-  private at(descriptor: number): Opened {
+  private at(descriptor: number): OpenFile {
     const open = this.open.get(descriptor);
-    if (open === undefined) throw refusal('EBADF');
+    if (open === undefined) throw systemError('EBADF');
     return open;
   }
 
@@ -298,18 +301,18 @@ const FLAGS: Readonly<Record<string, number>> = {
   a: fs.constants.O_WRONLY | fs.constants.O_CREAT | fs.constants.O_APPEND,
 };
 
-function refusal(code: string): NodeJS.ErrnoException {
+function systemError(code: string): NodeJS.ErrnoException {
   return Object.assign(new Error(`${code}: simulated`), { code });
 }
 
 let disk: Disk;
 
-/** From here on this disk is below MOUNT. */
+/** Makes this disk the one below MOUNT. */
 export function mount(next: Disk): void {
   disk = next;
 }
 
-function handleOf(descriptor: number): object {
+function createHandle(descriptor: number): object {
   let fd = descriptor;
   const call = <T>(work: () => T) => disk.call(work);
   return {
@@ -355,7 +358,10 @@ function createWriteStream(file: string): Writable {
   return Object.assign(stream, { close: (done: () => void) => stream.end(done) });
 }
 
-/** Calls for our paths and descriptors go to the simulated disk. NeDB's too: so it is done to Node's own object, and before NeDB takes them from there. */
+/**
+ * Redirects the calls for simulated paths and descriptors. It patches Node's own module, so that NeDB's calls are redirected too, and
+ * must therefore run before NeDB is loaded.
+ */
 function divert(target: object, calls: Readonly<Record<string, (...given: never[]) => unknown>>): void {
   for (const [name, simulated] of Object.entries(calls)) {
     const real = Reflect.get(target, name) as (...given: unknown[]) => unknown;
@@ -384,7 +390,7 @@ divert(fs.promises, {
   appendFile: writeFile.bind(null, 'a'),
   chmod: () => disk.call(() => {}),
   mkdir: (folder: string, options?: { recursive?: boolean }) => disk.call(() => disk.make(folder, options)),
-  open: (file: string, flags: string | number) => disk.call(() => handleOf(disk.openFile(file, flags))),
+  open: (file: string, flags: string | number) => disk.call(() => createHandle(disk.openFile(file, flags))),
   readdir: (folder: string) => disk.call(() => disk.list(folder)),
   readFile: (file: string, encoding?: BufferEncoding) =>
     disk.call(() => (encoding === undefined ? disk.read(file) : disk.read(file).toString(encoding))),
@@ -398,9 +404,9 @@ divert(fs.promises, {
 });
 syncBuiltinESMExports();
 
-// A process that ended has no lock any more; those here end within one.
+// A killed process would release its lock, but the simulated ones all run in the test's process.
 vi.doMock('../lock', () => ({ lockFolder: async () => ({ add: async () => {}, release: async () => {} }) }));
 
 const { Store } = await import('../store');
-/** The real one, on the simulated disk. */
+/** Opens the real store on the simulated disk. */
 export const openStore = Store.open;
