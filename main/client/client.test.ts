@@ -11,8 +11,8 @@ import { endpointAddress } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import type { EndpointRequest } from './protocol';
 import { LineReader } from './protocol';
-import { answersIn, ProgramClient, type ProgramRun } from './testing/program';
-import { FakeService, obliging, shown, sold } from './testing/service';
+import { ProgramClient, type ProgramRun, parseResponses } from './testing/program';
+import { createHealthyService, FakeService, showResponse, soldResponse } from './testing/service';
 
 let root: string;
 let folder: string;
@@ -56,7 +56,7 @@ function run(...args: string[]): Promise<ProgramRun> {
 }
 
 /** A server on the kiosk's socket that handles each request as the test says. */
-async function impostor(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
+async function startRawServer(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
   const sockets = new Set<net.Socket>();
   const server = net.createServer((socket) => {
     sockets.add(socket);
@@ -78,7 +78,7 @@ async function impostor(onRequest: (message: EndpointRequest, socket: net.Socket
 
 describe('a single command', () => {
   it('prints `show` in the documented format', async () => {
-    await serve(obliging(2));
+    await serve(createHealthyService(2));
     expect(await run('show')).toEqual({
       status: 0,
       stderr: '',
@@ -92,7 +92,7 @@ describe('a single command', () => {
   });
 
   it('sends the command as typed, and adds an id if there is none', async () => {
-    const service = await serve(obliging());
+    const service = await serve(createHealthyService());
     expect((await run('buy', '1', 'match/adult', '--timeout', '250')).stdout).toMatch(
       /^sold ticket 1 match\/adult -> sale 2\.1, total 12\.00, 99 of match left \(c-[0-9a-f]{12}:1\)\n$/,
     );
@@ -105,7 +105,7 @@ describe('a single command', () => {
   });
 
   it("has amounts in the kiosk's currency, which it asks for if it needs it", async () => {
-    const service = await serve(obliging());
+    const service = await serve(createHealthyService());
     service.currency = 'KWD';
     expect((await run('buy', '1', '--given', '12.500', '--id', 'mine')).stdout).toContain('total 1.200, ');
     expect(service.asked).toEqual([
@@ -120,16 +120,16 @@ describe('a single command', () => {
   });
 
   it('is one line as JSON, beginning with ok, line and op', async () => {
-    await serve(obliging());
+    await serve(createHealthyService());
     const { stdout } = await run('--json', 'buy', '1', '--id', 'mine');
     expect(stdout).toMatch(/^\{"ok":true,"line":1,"op":"buy","requestId":"mine",[^\n]*\}\n$/);
     expect((await run('status', '--json')).stdout).toMatch(/^\{"ok":true,"line":1,"op":"status","kiosk":1,/);
-    expect(answersIn(await run('--json', 'help'))).toEqual([{ ok: true, line: 1, op: 'help', text: HELP_TEXT }]);
+    expect(parseResponses(await run('--json', 'help'))).toEqual([{ ok: true, line: 1, op: 'help', text: HELP_TEXT }]);
     expect((await run('--json', 'exit')).stdout).toBe('{"ok":true,"line":1,"op":"exit"}\n');
   });
 
   it.each<[number, string, Response]>([
-    [0, 'show', { ...shown({ op: 'show' }, 2), confirmed: false, ageSeconds: 3 }],
+    [0, 'show', { ...showResponse({ op: 'show' }, 2), confirmed: false, ageSeconds: 3 }],
     [0, 'stop', { ok: true, op: 'stop' }],
     [1, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'sold_out', message: 'Match is sold out', remaining: 0 }],
     [1, 'buy 1', { ok: false, op: 'buy', requestId: 'a', reason: 'no_majority', message: 'nothing was sold' }],
@@ -139,17 +139,19 @@ describe('a single command', () => {
     await serve(new FakeService(() => response));
     const ended = await run('--json', ...command.split(' '));
     expect(ended.status).toBe(status);
-    expect(answersIn(ended)).toEqual([{ ...response, line: 1 }]);
+    expect(parseResponses(ended)).toEqual([{ ...response, line: 1 }]);
   });
 
   it('is refused with a message if it is invalid, and not sent', async () => {
-    const service = await serve(obliging());
+    const service = await serve(createHealthyService());
     const zero = await run('--json', 'buy', '0', '--id', 'mine');
     expect(zero.status).toBe(2);
     const message = 'the number of tickets is a whole number from 1 to 100, not "0"';
-    expect(answersIn(zero)).toEqual([{ ok: false, line: 1, op: 'buy', requestId: 'mine', reason: 'bad_request', message }]);
-    expect(answersIn(await run('--json', 'change', 'add'))[0]).toMatchObject({ requestId: expect.stringMatching(/^c-[0-9a-f]{12}:1$/) });
-    expect(answersIn(await run('--json', 'sho'))[0]).toEqual({
+    expect(parseResponses(zero)).toEqual([{ ok: false, line: 1, op: 'buy', requestId: 'mine', reason: 'bad_request', message }]);
+    expect(parseResponses(await run('--json', 'change', 'add'))[0]).toMatchObject({
+      requestId: expect.stringMatching(/^c-[0-9a-f]{12}:1$/),
+    });
+    expect(parseResponses(await run('--json', 'sho'))[0]).toEqual({
       ok: false,
       line: 1,
       op: 'sho',
@@ -179,7 +181,7 @@ describe('a single command', () => {
     expect(text.stderr).toBe('kiosk 4: contacting 0 %\nkiosk 4: catching up 80 %\nkiosk 4: voting 50 %\n');
     expect(text.stdout).toBe('kiosk 4: done, members 1 2 3 4, in force from slot 21 (c)\n');
     const json = await run('--json', 'add_kiosk', '4', '--id', 'c');
-    expect(answersIn(json)).toMatchObject([
+    expect(parseResponses(json)).toMatchObject([
       { ok: true, line: 1, op: 'add_kiosk', progress: 'contacting', percent: 0 },
       { progress: 'catching_up', percent: 80 },
       { progress: 'voting', percent: 50 },
@@ -216,7 +218,7 @@ describe('no kiosk', () => {
   it('is unreachable: the client says how to start it, and ends with status 3', async () => {
     const ended = await run('--json', 'buy', '1', '--id', 'mine');
     expect(ended.status).toBe(3);
-    expect(answersIn(ended)).toEqual([
+    expect(parseResponses(ended)).toEqual([
       {
         ok: false,
         line: 1,
@@ -246,7 +248,7 @@ describe('no kiosk', () => {
     const message = async (...args: string[]) => {
       const ended = await at(...args);
       expect(ended.status).toBe(3);
-      const [response] = answersIn(ended);
+      const [response] = parseResponses(ended);
       return response !== undefined && !response.ok ? response.message : '';
     };
     expect(await message('--site', 'site.json', '1', 'status')).toBe(
@@ -258,7 +260,7 @@ describe('no kiosk', () => {
     expect(await message('--site', 'site.json', '1', 'status')).toMatch(/site\.json is invalid: not valid JSON/);
     data = path.join(home, site.site, 'kiosk-1');
     await mkdir(data, { recursive: true });
-    await serve(obliging());
+    await serve(createHealthyService());
     await writeFile(file, JSON.stringify(site));
     expect(await at('--site', 'site.json', '1', 'status')).toMatchObject({ status: 0 });
   });
@@ -276,12 +278,12 @@ describe('a prompt', () => {
     for (const line of ['buy 1 --id a', '', '  ', 'buy 1 --id b', 'stop', 'buy 0']) client.type(line);
     const early = await client.lines(2);
     expect(early.map((line) => (JSON.parse(line) as { line: number }).line).sort()).toEqual([5, 6]);
-    await service.came(3);
+    await service.waitForRequests(3);
     const ended = client.end();
-    waiting.get('b')!(sold({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
+    waiting.get('b')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'b' }, 2));
     await client.lines(3);
-    waiting.get('a')!(sold({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
-    expect(answersIn(await ended).map(({ line, op, ok }) => [line, op, ok])).toEqual([
+    waiting.get('a')!(soldResponse({ op: 'buy', items: [{ n: 1 }], id: 'a' }, 1));
+    expect(parseResponses(await ended).map(({ line, op, ok }) => [line, op, ok])).toEqual([
       ...early.map((line) => JSON.parse(line) as { line: number; op: string; ok: boolean }).map(({ line, op, ok }) => [line, op, ok]),
       [4, 'buy', true],
       [1, 'buy', true],
@@ -295,7 +297,7 @@ describe('a prompt', () => {
       new FakeService((request) =>
         request.op === 'buy' && request.items[0]!.n === 2
           ? { ok: false, op: 'buy', requestId: request.id!, reason: 'timeout', message: 'not known yet' }
-          : sold(request),
+          : soldResponse(request),
       ),
     );
     const client = prompt();
@@ -310,13 +312,13 @@ describe('a prompt', () => {
 
   it('takes thousands of lines', async () => {
     const count = 3_000;
-    const service = await serve(obliging());
+    const service = await serve(createHealthyService());
     const client = prompt('--json');
     for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
     const ended = await client.end();
     expect(ended.status).toBe(0);
     expect(
-      answersIn(ended)
+      parseResponses(ended)
         .map(({ line }) => line)
         .sort((a, b) => a - b),
     ).toEqual(Array.from({ length: count }, (_, index) => index + 1));
@@ -328,7 +330,7 @@ describe('show as text', () => {
   function showing(applied: number, grow = 0): FakeService {
     let now = applied;
     return new FakeService((request) => {
-      const response = shown(request as Extract<Request, { op: 'show' }>, now);
+      const response = showResponse(request as Extract<Request, { op: 'show' }>, now);
       now += grow;
       return response;
     });
@@ -366,7 +368,7 @@ describe('show as text', () => {
     await serve(
       new FakeService((request) => {
         const { from = 1, last = 1_000 } = request as Extract<Request, { op: 'show' }>;
-        const all = shown({ op: 'show' }, 2_500);
+        const all = showResponse({ op: 'show' }, 2_500);
         const log = all.log.filter(({ slot }) => slot % 10 === 0 && slot >= from);
         const next = log[last];
         return { ...all, log: log.slice(0, last), ...(next === undefined ? {} : { nextSlot: next.slot }) };
@@ -386,7 +388,7 @@ describe('show as text', () => {
     ['show --from 12501', [], undefined],
   ])('as JSON, %s is one answer for the state at its first page, and is read by page too', async (command, expected, nextSlot) => {
     const service = await serve(showing(12_500, 10));
-    const response = answersIn(await run('--json', ...command.split(' ')))[0] as unknown as ShowResponse & { line: number };
+    const response = parseResponses(await run('--json', ...command.split(' ')))[0] as unknown as ShowResponse & { line: number };
     expect(response).toMatchObject({ line: 1, confirmed: true, state: { applied: 12_500 }, firstSlot: 1 });
     expect(response.log.map(({ slot }) => slot)).toEqual(expected);
     expect(response.nextSlot).toBe(nextSlot);
@@ -397,7 +399,9 @@ describe('show as text', () => {
   });
 
   it('is not interrupted by other answers', async () => {
-    const service = await serve(new FakeService((request) => (request.op === 'show' ? shown(request, 5_000) : sold(request))));
+    const service = await serve(
+      new FakeService((request) => (request.op === 'show' ? showResponse(request, 5_000) : soldResponse(request))),
+    );
     const client = prompt();
     client.type('show');
     for (let n = 0; n < 20; n += 1) client.type('buy 1');
@@ -410,9 +414,9 @@ describe('show as text', () => {
   });
 
   it('reports if the kiosk ends in the middle', async () => {
-    await impostor(({ seq, request }, socket) => {
+    await startRawServer(({ seq, request }, socket) => {
       if (request.op === 'show' && (request.from ?? 1) > 1) socket.destroy();
-      else socket.write(`${JSON.stringify({ seq, answer: shown(request as Extract<Request, { op: 'show' }>, 2_500) })}\n`);
+      else socket.write(`${JSON.stringify({ seq, answer: showResponse(request as Extract<Request, { op: 'show' }>, 2_500) })}\n`);
     });
     const ended = await run('show');
     expect(ended.status).toBe(3);
@@ -423,16 +427,16 @@ describe('show as text', () => {
 
 describe('a kiosk that dies', () => {
   it('leaves buys and changes with an unknown outcome, reads unreachable, and exit done', async () => {
-    const came: Request[] = [];
-    await impostor(({ request }, socket) => {
-      came.push(request);
+    const received: Request[] = [];
+    await startRawServer(({ request }, socket) => {
+      received.push(request);
       if (request.op === 'exit') socket.destroy();
     });
     const client = prompt('--json');
     for (const line of ['buy 1', 'change remove 2 --id c', 'status', 'show', 'exit']) client.type(line);
     const ended = await client.end();
-    expect(came).toHaveLength(5);
-    const [buy, change, status, show, exit] = answersIn(ended).sort((a, b) => a.line - b.line);
+    expect(received).toHaveLength(5);
+    const [buy, change, status, show, exit] = parseResponses(ended).sort((a, b) => a.line - b.line);
     const id = buy !== undefined && 'requestId' in buy ? buy.requestId : undefined;
     expect(id).toMatch(/^c-[0-9a-f]{12}:1$/);
     expect(buy).toEqual({
@@ -457,16 +461,16 @@ describe('a kiosk that dies', () => {
   });
 
   it('is found again by the same prompt when it has restarted', async () => {
-    const die = await impostor((_, socket) => socket.destroy());
+    const die = await startRawServer((_, socket) => socket.destroy());
     const client = prompt('--json');
     client.type('buy 1 --id a');
     await client.lines(1);
     await die();
     client.type('buy 1 --id a');
     await client.lines(2);
-    await serve(obliging());
+    await serve(createHealthyService());
     client.type('buy 1 --id a');
-    expect(answersIn(await client.end()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([
+    expect(parseResponses(await client.end()).map((response) => (response.ok ? 'sold' : response.reason))).toEqual([
       'timeout',
       'unreachable',
       'sold',
@@ -474,8 +478,8 @@ describe('a kiosk that dies', () => {
   });
 
   it('counts as ended if it sends nonsense', async () => {
-    await impostor((_, socket) => socket.write('HTTP/1.1 400 Bad Request\n'));
-    expect(answersIn(await run('--json', 'buy', '1'))[0]).toMatchObject({ ok: false, reason: 'timeout' });
-    expect(answersIn(await run('--json', 'status'))[0]).toMatchObject({ ok: false, reason: 'unreachable' });
+    await startRawServer((_, socket) => socket.write('HTTP/1.1 400 Bad Request\n'));
+    expect(parseResponses(await run('--json', 'buy', '1'))[0]).toMatchObject({ ok: false, reason: 'timeout' });
+    expect(parseResponses(await run('--json', 'status'))[0]).toMatchObject({ ok: false, reason: 'unreachable' });
   });
 });

@@ -9,7 +9,7 @@ import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { endpointAddress, findEndpoint } from './address';
 import { type Endpoint, startEndpoint } from './endpoint';
 import { type EndpointReply, LineReader, REQUEST_LINE_MAX } from './protocol';
-import { FakeService, obliging, sold } from './testing/service';
+import { createHealthyService, FakeService, soldResponse } from './testing/service';
 
 let folder: string;
 let data: string;
@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 
 /** A plain socket client that reads replies as they come. */
-class Raw {
+class RawClient {
   private readonly replies: EndpointReply[] = [];
 
   private constructor(readonly socket: net.Socket) {
@@ -45,10 +45,10 @@ class Raw {
     socket.on('error', () => {});
   }
 
-  static async open(address: string): Promise<Raw> {
+  static async open(address: string): Promise<RawClient> {
     const socket = net.connect(address);
     await once(socket, 'connect');
-    return new Raw(socket);
+    return new RawClient(socket);
   }
 
   send(text: string | Buffer): void {
@@ -71,9 +71,9 @@ class Raw {
   }
 }
 
-async function open(service = obliging()): Promise<Raw> {
+async function open(service = createHealthyService()): Promise<RawClient> {
   endpoint = await startEndpoint(data, service);
-  return Raw.open(endpoint.address);
+  return RawClient.open(endpoint.address);
 }
 
 describe('the local endpoint', () => {
@@ -99,7 +99,9 @@ describe('the local endpoint', () => {
   it("explains why it can't be opened", async (context) => {
     skipOnWindows(context, 'Windows uses a named pipe, not a socket file');
     await mkdir(path.join(data, 'client.sock'));
-    await expect(startEndpoint(data, obliging())).rejects.toThrow(/^the socket for local clients can't be opened at .*client\.sock \(/);
+    await expect(startEndpoint(data, createHealthyService())).rejects.toThrow(
+      /^the socket for local clients can't be opened at .*client\.sock \(/,
+    );
   });
 
   it('answers overlapping requests as they complete', async () => {
@@ -112,7 +114,7 @@ describe('the local endpoint', () => {
     for (const [seq, id] of ['a', 'b', 'c'].entries()) client.ask(seq, { op: 'buy', items: [{ n: 1 }], id });
     client.ask(3, { op: 'help' });
     expect((await client.answer()).seq).toBe(3);
-    for (const id of ['b', 'c', 'a']) waiting.get(id)!(sold({ op: 'buy', items: [{ n: 1 }], id }));
+    for (const id of ['b', 'c', 'a']) waiting.get(id)!(soldResponse({ op: 'buy', items: [{ n: 1 }], id }));
     expect([await client.answer(), await client.answer(), await client.answer()].map(({ seq }) => seq)).toEqual([1, 2, 0]);
   });
 
@@ -130,7 +132,7 @@ describe('the local endpoint', () => {
   });
 
   it('accepts lines in any pieces, and many at once', async () => {
-    const service = obliging();
+    const service = createHealthyService();
     const client = await open(service);
     const line = Buffer.from(`${JSON.stringify({ seq: 1, request: { op: 'buy', items: [{ n: 1 }], clerk: 'Käthe 🎫' } })}\n`);
     for (const byte of line) client.send(Buffer.of(byte));
@@ -168,7 +170,7 @@ describe('the local endpoint', () => {
       { seq: 0, op: 'unknown', message: `a line has at most ${REQUEST_LINE_MAX} bytes` },
     ],
   ])('refuses %s with bad_request, and continues', async (_, line, expected) => {
-    const service = obliging();
+    const service = createHealthyService();
     const client = await open(service);
     client.send(`${line}\n`);
     expect(await client.answer()).toMatchObject({ ok: false, reason: 'bad_request', ...expected });
@@ -188,11 +190,11 @@ describe('the local endpoint', () => {
     );
     const client = await open(service);
     client.ask(1, { op: 'buy', items: [{ n: 1 }] });
-    await service.came(1);
+    await service.waitForRequests(1);
     client.socket.destroy();
     await once(client.socket, 'close');
-    finish(sold(service.asked[0]!));
-    const other = await Raw.open(endpoint!.address);
+    finish(soldResponse(service.asked[0]!));
+    const other = await RawClient.open(endpoint!.address);
     other.ask(1, { op: 'help' });
     expect(await other.answer()).toMatchObject({ ok: true, op: 'help' });
   });
@@ -203,15 +205,15 @@ describe('the local endpoint', () => {
     let most = 0;
     let released = false;
     const service = new FakeService((request) => {
-      if (released) return sold(request);
+      if (released) return soldResponse(request);
       most += 1;
-      return new Promise((resolve) => waiting.push(() => resolve(sold(request))));
+      return new Promise((resolve) => waiting.push(() => resolve(soldResponse(request))));
     });
     const client = await open(service);
     for (let seq = 0; seq < total; seq += 1) client.ask(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
-    await service.came(1_024);
+    await service.waitForRequests(1_024);
     // Another client is served meanwhile. By its answer, everything that the first one sent has arrived.
-    const other = await Raw.open(endpoint!.address);
+    const other = await RawClient.open(endpoint!.address);
     other.ask(1, { op: 'nothing' });
     await other.answer();
     released = true;
@@ -226,16 +228,16 @@ describe('the local endpoint', () => {
 describe('closing', () => {
   it('answers open requests before it closes', async () => {
     const waiting: (() => void)[] = [];
-    const service = new FakeService((request) => new Promise((resolve) => waiting.push(() => resolve(sold(request)))));
+    const service = new FakeService((request) => new Promise((resolve) => waiting.push(() => resolve(soldResponse(request)))));
     const client = await open(service);
     client.ask(1, { op: 'buy', items: [{ n: 1 }], id: 'a' });
-    await service.came(1);
+    await service.waitForRequests(1);
     const closed = endpoint!.close();
     waiting[0]!();
     expect(await client.answer()).toMatchObject({ seq: 1, ok: true, requestId: 'a' });
     await once(client.socket, 'close');
     await closed;
-    await expect(Raw.open(endpoint!.address)).rejects.toMatchObject({ code: 'ENOENT' });
+    await expect(RawClient.open(endpoint!.address)).rejects.toMatchObject({ code: 'ENOENT' });
   });
 
   it('does not wait for a client that never reads its answers', async () => {
@@ -243,7 +245,7 @@ describe('closing', () => {
     const client = await open(service);
     client.socket.pause();
     client.ask(1, { op: 'help' });
-    await service.came(1);
+    await service.waitForRequests(1);
     await endpoint!.close();
     expect(service.asked).toHaveLength(1);
   });
@@ -264,14 +266,14 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
   });
 
   it('has its socket in another, private folder, and notes where', async () => {
-    endpoint = await startEndpoint(deep, obliging());
+    endpoint = await startEndpoint(deep, createHealthyService());
     const parent = path.dirname(endpoint.address);
     expect(Buffer.byteLength(endpoint.address)).toBeLessThanOrEqual(100);
     expectMode(await stat(parent), 0o700);
     expectMode(await stat(endpoint.address), 0o600);
     expect(await readFile(path.join(deep, 'endpoint'), 'utf8')).toBe(`${endpoint.address}\n`);
     expect(await findEndpoint(deep)).toBe(endpoint.address);
-    const client = await Raw.open(endpoint.address);
+    const client = await RawClient.open(endpoint.address);
     client.ask(1, { op: 'status' });
     expect(await client.answer()).toMatchObject({ ok: true });
     expect(await endpointAddress(path.join(data, 'z'.repeat(60), 'y'.repeat(60))).catch((error: Error) => error.message)).toContain(
@@ -283,18 +285,18 @@ describe.skipIf(process.platform === 'win32')('a data folder with a long path', 
     const shared = path.join(folder, `quorum-kiosk-${process.getuid!()}`);
     await mkdir(shared);
     await chmod(shared, 0o777);
-    await expect(startEndpoint(deep, obliging())).rejects.toThrow(
+    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(
       /is open to others or belongs to another user: remove it, or use a data folder with a shorter path/,
     );
     await rm(shared, { recursive: true });
     await mkdir(path.join(folder, 'theirs'), { mode: 0o700 });
     await symlink(path.join(folder, 'theirs'), shared);
-    await expect(startEndpoint(deep, obliging())).rejects.toThrow(/is open to others/);
+    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(/is open to others/);
   });
 
   it('is refused with a message if no path is short enough, and not found if no kiosk has run there', async () => {
     process.env.TMPDIR = path.join(folder, 'z'.repeat(80));
-    await expect(startEndpoint(deep, obliging())).rejects.toThrow(
+    await expect(startEndpoint(deep, createHealthyService())).rejects.toThrow(
       /both too long for a local socket \(100 bytes\): use a data folder with a shorter path/,
     );
     await expect(findEndpoint(deep)).rejects.toMatchObject({ code: 'ENOENT' });

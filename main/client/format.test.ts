@@ -5,7 +5,8 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import { show } from '../../shared/commands/show';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { soldResult } from '../../shared/testing/sale';
-import { entryLine, formatResponse, progressText, showLines } from './format';
+import { entryLine, formatResponse, showLines } from './format';
+import { STATUS } from './testing/service';
 
 const pool = { id: 'match', name: 'Match', capacity: 100, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }], open: true };
 
@@ -205,32 +206,21 @@ describe('answers', () => {
   });
 
   it('status has role, log, links and problems', () => {
+    const problem = 'the disk is full';
     const status: Response = {
-      ok: true,
-      op: 'status',
+      ...STATUS,
       kiosk: 3,
-      currency: 'USD',
-      incarnation: 'abcd1234',
       role: 'candidate',
       leader: null,
-      ballot: '7.0.2',
-      applied: 40,
-      committed: 41,
       members: [1, 2, 3],
-      connected: [],
       majority: false,
-      pid: 4711,
-      runtime: 'node 20.20.2',
-      version: '0.1.0',
-      problem: 'the disk is full',
-      notSelling: 'the disk is full',
-      lost: [],
-      warnings: [],
+      problem,
+      notSelling: problem,
     };
     expect(formatResponse(status, 'USD').split('\n')).toEqual([
-      'kiosk 3 is candidate, without a majority; leader none, ballot 7.0.2',
+      'kiosk 3 is candidate, without a majority; leader none, ballot 1.0.1',
       'applied 40, committed 41; members 1 2 3; connected to nobody',
-      'pid 4711, node 20.20.2, version 0.1.0, incarnation abcd1234',
+      'pid 4711, node 20.20.2, version 0.1.0, incarnation incarnation1',
       'problem: the disk is full',
     ]);
     expect(formatResponse({ ...status, problem: null, notSelling: 'waiting for kiosk 2' }, 'USD')).toMatch(
@@ -241,13 +231,7 @@ describe('answers', () => {
     );
     const selling = { role: 'leader', leader: 3, majority: true, connected: [1, 2], problem: null, notSelling: null } as const;
     expect(formatResponse({ ...status, ...selling }, 'USD')).toMatch(
-      /^kiosk 3 is leader; leader 3, ballot 7.0.2\n.*connected to 1 2\n[^\n]*$/,
-    );
-  });
-
-  it('progress is one line', () => {
-    expect(progressText({ ok: true, op: 'add_kiosk', requestId: 'c', kiosk: 4, progress: 'catching_up', percent: 80 })).toBe(
-      'kiosk 4: catching up 80 %',
+      /^kiosk 3 is leader; leader 3, ballot 1.0.1\n.*connected to 1 2\n[^\n]*$/,
     );
   });
 });

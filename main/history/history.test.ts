@@ -32,9 +32,9 @@ function log(length: number, from = 1, before = FIRST_HASH): AppliedEntry[] {
 }
 
 /** A kiosk's history and its exchange with a peer. */
-class Keeper {
+class TestKiosk {
   readonly faults: Error[] = [];
-  readonly words: string[] = [];
+  readonly logLines: string[] = [];
   readonly sent: Message[] = [];
   firstSlot = 0;
   now = 0;
@@ -53,15 +53,15 @@ class Keeper {
       fail: (error: Error) => this.faults.push(error),
     };
     const links = { send: (_to: number, message: Message) => this.sent.push(message) };
-    this.historyExchange = new HistoryExchange(history, driver as unknown as Driver, links, (line) => this.words.push(line));
+    this.historyExchange = new HistoryExchange(history, driver as unknown as Driver, links, (line) => this.logLines.push(line));
   }
 
-  /** @param base the snapshot that it stands on */
-  static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<Keeper> {
+  /** @param base the snapshot from which the kiosk started */
+  static async open(name: string, base: { slot: number; hash: string } = { slot: 0, hash: '' }): Promise<TestKiosk> {
     const folder = path.join(root, name);
     const archive = await Archive.open(folder);
     const faults: Error[] = [];
-    return new Keeper(folder, archive, new History(archive, base, (error) => faults.push(error)));
+    return new TestKiosk(folder, archive, new History(archive, base, (error) => faults.push(error)));
   }
 
   async add(entries: readonly AppliedEntry[]): Promise<void> {
@@ -82,48 +82,48 @@ class Keeper {
 }
 
 /** Exchanges messages until there are none left. */
-async function exchange(asker: Keeper, giver: Keeper): Promise<number> {
+async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number> {
   let pages = 0;
-  asker.now += 10_000;
-  asker.historyExchange.tick();
+  receiver.now += 10_000;
+  receiver.historyExchange.tick();
   for (;;) {
     await new Promise(setImmediate);
-    const asked = asker.sent.shift();
+    const asked = receiver.sent.shift();
     if (asked === undefined) return pages;
-    giver.historyExchange.onMessage(1, asked);
-    await expect.poll(() => giver.sent.length + giver.words.length).toBeGreaterThan(0);
-    const page = giver.sent.shift();
+    sender.historyExchange.onMessage(1, asked);
+    await expect.poll(() => sender.sent.length + sender.logLines.length).toBeGreaterThan(0);
+    const page = sender.sent.shift();
     if (page === undefined) return pages;
     pages += 1;
-    const before = asker.firstSlot;
-    asker.historyExchange.onMessage(2, page);
-    await expect.poll(() => asker.firstSlot !== before || asker.faults.length > 0).toBe(true);
+    const before = receiver.firstSlot;
+    receiver.historyExchange.onMessage(2, page);
+    await expect.poll(() => receiver.firstSlot !== before || receiver.faults.length > 0).toBe(true);
   }
 }
 
 describe('missing history', () => {
   it('is fetched in pages, from the newest back to slot 1', async () => {
     const entries = log(LENGTH);
-    const giver = await Keeper.open('giver');
-    await giver.add(entries);
+    const sender = await TestKiosk.open('giver');
+    await sender.add(entries);
     const base = entries[LENGTH - 101]!;
-    const asker = await Keeper.open('asker', base);
-    expect(asker.history.missingTo).toBe(base.slot);
-    await asker.add(entries.slice(LENGTH - 100));
-    expect(asker.history.firstSlot).toBe(LENGTH - 99);
-    expect(await exchange(asker, giver)).toBeGreaterThan(3);
-    expect(asker.firstSlot).toBe(1);
-    expect(asker.history.missingTo).toBeNull();
-    expect((await asker.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
-    await Promise.all([asker.archive.close(), giver.archive.close()]);
+    const receiver = await TestKiosk.open('asker', base);
+    expect(receiver.history.missingTo).toBe(base.slot);
+    await receiver.add(entries.slice(LENGTH - 100));
+    expect(receiver.history.firstSlot).toBe(LENGTH - 99);
+    expect(await exchange(receiver, sender)).toBeGreaterThan(3);
+    expect(receiver.firstSlot).toBe(1);
+    expect(receiver.history.missingTo).toBeNull();
+    expect((await receiver.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
+    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 
   it('is only accepted if its chain of hashes fits', async () => {
     const entries = log(200);
-    const giver = await Keeper.open('giver');
-    await giver.add(entries);
-    const asker = await Keeper.open('asker', entries[149]!);
-    const page = (await giver.history.page(150, PAGE_BYTES))!;
+    const sender = await TestKiosk.open('giver');
+    await sender.add(entries);
+    const receiver = await TestKiosk.open('asker', entries[149]!);
+    const page = (await sender.history.page(150, PAGE_BYTES))!;
     const first = page.entries[0] as AppliedEntry;
     const forged = [
       { ...page, entries: [{ ...first, value: { kind: 'version', version: 2 } }, ...page.entries.slice(1)] },
@@ -138,48 +138,48 @@ describe('missing history', () => {
         entries: page.entries.map((entry, index) => (index === 7 ? { ...(entry as AppliedEntry), hash: 'b'.repeat(64) } : entry)),
       },
     ];
-    for (const wrong of forged) expect(await asker.history.take(wrong)).toBe(false);
-    expect(asker.history.firstSlot).toBe(151);
-    expect(await asker.history.take(page)).toBe(true);
-    expect(asker.history.firstSlot).toBe(1);
-    await Promise.all([asker.archive.close(), giver.archive.close()]);
+    for (const wrong of forged) expect(await receiver.history.take(wrong)).toBe(false);
+    expect(receiver.history.firstSlot).toBe(151);
+    expect(await receiver.history.take(page)).toBe(true);
+    expect(receiver.history.firstSlot).toBe(1);
+    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 
   it('in a damaged or deleted file is noticed when it is read, and fetched again', async () => {
     const entries = log(LENGTH);
-    const giver = await Keeper.open('giver');
-    const keeper = await Keeper.open('keeper');
-    for (const each of [giver, keeper]) await each.add(entries);
-    const [first = '', second = ''] = await keeper.files();
-    await keeper.damage(second);
-    const shown = await keeper.history.range(1, LENGTH);
-    expect(shown[0]!.slot).toBe(keeper.history.firstSlot);
+    const sender = await TestKiosk.open('giver');
+    const owner = await TestKiosk.open('keeper');
+    for (const each of [sender, owner]) await each.add(entries);
+    const [first = '', second = ''] = await owner.files();
+    await owner.damage(second);
+    const shown = await owner.history.range(1, LENGTH);
+    expect(shown[0]!.slot).toBe(owner.history.firstSlot);
     expect(shown.map(({ slot }) => slot)).toEqual(Array.from({ length: shown.length }, (_, index) => shown[0]!.slot + index));
-    expect(await keeper.files()).toContain(`${second}.damaged`);
-    await exchange(keeper, giver);
-    expect(keeper.firstSlot).toBe(1);
-    await rm(path.join(keeper.folder, 'archive', first));
-    expect(await keeper.history.range(1, 3)).toEqual([]);
-    await exchange(keeper, giver);
-    expect((await keeper.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
-    expect([...keeper.faults, ...giver.faults]).toEqual([]);
-    await Promise.all([keeper.archive.close(), giver.archive.close()]);
+    expect(await owner.files()).toContain(`${second}.damaged`);
+    await exchange(owner, sender);
+    expect(owner.firstSlot).toBe(1);
+    await rm(path.join(owner.folder, 'archive', first));
+    expect(await owner.history.range(1, 3)).toEqual([]);
+    await exchange(owner, sender);
+    expect((await owner.history.range(1, LENGTH)).map(({ slot }) => slot)).toEqual(entries.map(({ slot }) => slot));
+    expect([...owner.faults, ...sender.faults]).toEqual([]);
+    await Promise.all([owner.archive.close(), sender.archive.close()]);
   });
 
   it("does not stop a kiosk that can't read it, but one that can't write it", async () => {
     const entries = log(200);
-    const giver = await Keeper.open('giver');
-    await giver.add(entries);
-    const asker = await Keeper.open('asker', entries[149]!);
-    Object.assign(giver.archive, { readBack: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })) });
-    expect(await exchange(asker, giver)).toBe(0);
-    expect(giver.words).toEqual(["can't read the history up to slot 150 for kiosk 1: too many open files"]);
-    expect(giver.faults).toEqual([]);
-    Object.assign(giver.archive, { readBack: Archive.prototype.readBack });
-    giver.words.length = 0;
-    await rm(path.join(asker.folder, 'archive'), { recursive: true });
-    await exchange(asker, giver);
-    expect(asker.faults.map(({ message }) => message)).toEqual([expect.stringContaining('write the history in')]);
-    await Promise.all([asker.archive.close(), giver.archive.close()]);
+    const sender = await TestKiosk.open('giver');
+    await sender.add(entries);
+    const receiver = await TestKiosk.open('asker', entries[149]!);
+    Object.assign(sender.archive, { readBack: () => Promise.reject(Object.assign(new Error('too many open files'), { code: 'EMFILE' })) });
+    expect(await exchange(receiver, sender)).toBe(0);
+    expect(sender.logLines).toEqual(["can't read the history up to slot 150 for kiosk 1: too many open files"]);
+    expect(sender.faults).toEqual([]);
+    Object.assign(sender.archive, { readBack: Archive.prototype.readBack });
+    sender.logLines.length = 0;
+    await rm(path.join(receiver.folder, 'archive'), { recursive: true });
+    await exchange(receiver, sender);
+    expect(receiver.faults.map(({ message }) => message)).toEqual([expect.stringContaining('write the history in')]);
+    await Promise.all([receiver.archive.close(), sender.archive.close()]);
   });
 });

@@ -6,7 +6,7 @@ import type { Hello, Message } from '../log/messages';
 import { createAuthority, createKioskCertificate } from '../site/authority';
 import { type LinkRefusal, Mesh, type PeerAddress, type TlsFiles } from './index';
 
-/** Helpers for the tests of this folder: meshes, and a cable that can be cut. */
+/** Helpers for the tests of this folder: meshes that record their callbacks, and a TCP proxy that can be cut. */
 
 export const UID = 'uid00000';
 const HOST = '127.0.0.1';
@@ -41,34 +41,34 @@ export function makeHello(kiosk: number, changes: Partial<Hello> = {}): Hello {
   };
 }
 
-/** A small message; `from` distinguishes them. */
+/** Returns a small message. Use different values of `from` to tell messages apart. */
 export function request(from: number): Message {
   return { t: 'log-request', from, bytes: 1_000 };
 }
 
 /** Records the callbacks of a mesh, and waits for them. */
-export class Station {
+export class TestMesh {
   mesh!: Mesh;
-  /** "+2" linked with kiosk 2, "-2" lost it. */
+  /** The link events so far: "+2" means that a link to kiosk 2 came up, and "-2" that it went down. */
   readonly links: string[] = [];
   readonly messages: Message[] = [];
   readonly refusals: string[] = [];
-  /** Slots at which this kiosk was removed, as others say. */
+  /** The slots at which other kiosks have reported that this one was removed. */
   readonly removed: number[] = [];
   /** Other logs that this kiosk heard of: "2 of 3" is kiosk 2 with generation 3. */
-  readonly later: string[] = [];
+  readonly otherLogs: string[] = [];
   private readonly waiting = new Set<() => void>();
 
   /** Resolves when the condition holds; checks after each callback. The test's timeout bounds it. */
   async until(condition: () => boolean): Promise<void> {
     if (condition()) return;
     await new Promise<void>((resolve) => {
-      const look = () => {
+      const check = () => {
         if (!condition()) return;
-        this.waiting.delete(look);
+        this.waiting.delete(check);
         resolve();
       };
-      this.waiting.add(look);
+      this.waiting.add(check);
     });
   }
 
@@ -85,14 +85,14 @@ export class Station {
     return this.until(() => this.messages.length >= count);
   }
 
-  tell<T>(list: T[], item: T): void {
+  record<T>(list: T[], item: T): void {
     list.push(item);
-    for (const look of [...this.waiting]) look();
+    for (const check of [...this.waiting]) check();
   }
 }
 
-/** Closes everything that a test opened. */
-export class Workshop {
+/** Starts the meshes and proxies of a test, and closes them all afterwards. */
+export class TestNetwork {
   private readonly closers: (() => Promise<unknown> | unknown)[] = [];
 
   async mesh(
@@ -106,9 +106,9 @@ export class Workshop {
       linkRefusal?: (hello: Hello) => LinkRefusal | null;
       isRevoked?: (serial: string) => boolean;
     } = {},
-  ): Promise<Station> {
-    const station = new Station();
-    station.mesh = await Mesh.start({
+  ): Promise<TestMesh> {
+    const node = new TestMesh();
+    node.mesh = await Mesh.start({
       hello: makeHello(kiosk, options.hello),
       news: () => ({
         generation: options.hello?.generation ?? 1,
@@ -120,33 +120,33 @@ export class Workshop {
       }),
       linkRefusal: options.linkRefusal ?? (() => null),
       isRevoked: options.isRevoked ?? (() => false),
-      onRevoked: () => station.tell(station.refusals, 'told that it is revoked'),
+      onRevoked: () => node.record(node.refusals, 'told that it is revoked'),
       onDouble: () => undefined,
-      onRemoved: (slot) => station.tell(station.removed, slot),
-      onOtherLog: (other, { generation }) => station.tell(station.later, `${other} of ${generation}`),
+      onRemoved: (slot) => node.record(node.removed, slot),
+      onOtherLog: (other, { generation }) => node.record(node.otherLogs, `${other} of ${generation}`),
       listen: { host: options.host ?? HOST, port: options.port ?? 0 },
       tls,
       peers: options.peers ?? [],
-      onConnected: (peer) => station.tell(station.links, `+${peer.kiosk}`),
-      onDisconnected: (other) => station.tell(station.links, `-${other}`),
+      onConnected: (peer) => node.record(node.links, `+${peer.kiosk}`),
+      onDisconnected: (other) => node.record(node.links, `-${other}`),
       onMessage: (from, message) => {
         expect(from.incarnation).toBe(`incarnation${from.kiosk}`);
-        station.tell(station.messages, message);
+        node.record(node.messages, message);
       },
-      onRefused: (message) => station.tell(station.refusals, message),
+      onRefused: (message) => node.record(node.refusals, message),
     });
-    this.later(() => station.mesh.close());
-    return station;
+    this.onCleanup(() => node.mesh.close());
+    return node;
   }
 
-  async cable(port: number, delayMs = 0): Promise<Cable> {
-    const cable = new Cable(port, delayMs);
-    await cable.open();
-    this.later(() => cable.close());
-    return cable;
+  async proxy(port: number, delayMs = 0): Promise<TcpProxy> {
+    const proxy = new TcpProxy(port, delayMs);
+    await proxy.open();
+    this.onCleanup(() => proxy.close());
+    return proxy;
   }
 
-  later(close: () => Promise<unknown> | unknown): void {
+  onCleanup(close: () => Promise<unknown> | unknown): void {
     this.closers.push(close);
   }
 
@@ -163,12 +163,12 @@ interface Pair {
 }
 
 /** A TCP proxy between two kiosks that can be cut or held. */
-class Cable {
+class TcpProxy {
   private readonly server = net.createServer((near) => this.join(near));
   private readonly pairs = new Set<Pair>();
   private held = false;
 
-  /** @param delayMs delay of everything, each way */
+  /** @param delayMs the latency in each direction */
   constructor(
     private readonly to: number,
     private readonly delayMs: number,
@@ -235,7 +235,7 @@ class Cable {
       [far, near],
     ] as const) {
       if (this.delayMs === 0) end.pipe(other, { end: false });
-      else end.pipe(late(this.delayMs)).pipe(other, { end: false });
+      else end.pipe(delay(this.delayMs)).pipe(other, { end: false });
       end.on('error', () => end.destroy());
       end.on('close', () => {
         if (!pair.lingers) other.destroy();
@@ -245,7 +245,7 @@ class Cable {
   }
 }
 
-function late(ms: number): Transform {
+function delay(ms: number): Transform {
   return new Transform({
     transform(chunk, _encoding, done) {
       setTimeout(() => this.push(chunk), ms);
@@ -254,6 +254,6 @@ function late(ms: number): Transform {
   });
 }
 
-export function at(kiosk: number, station: Station): PeerAddress {
-  return { kiosk, host: HOST, port: station.mesh.port };
+export function at(kiosk: number, node: TestMesh): PeerAddress {
+  return { kiosk, host: HOST, port: node.mesh.port };
 }

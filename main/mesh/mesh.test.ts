@@ -3,30 +3,39 @@ import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
 import type { Message } from '../log/messages';
-import { at, makeBundles, request, type Station, Workshop } from './fixtures';
+import { ballot } from '../paxos/fixtures';
+import { batch, buy } from '../tickets/fixtures';
+import { at, makeBundles, request, type TestMesh, TestNetwork } from './fixtures';
 import { MeshError, type TlsFiles } from './index';
 import { HIGHER_WAITS_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
-const shop = new Workshop();
+const network = new TestNetwork();
 
 beforeAll(async () => {
   bundles = await makeBundles();
 });
-afterEach(() => shop.closeAll());
+afterEach(() => network.closeAll());
 
-async function cabled(): Promise<{ one: Station; two: Station; cable: Awaited<ReturnType<Workshop['cable']>> }> {
-  const two = await shop.mesh(2, bundles[1]);
-  const cable = await shop.cable(two.mesh.port);
-  const one = await shop.mesh(1, bundles[0], { peers: [cable.at(2)] });
+async function linkDirectly() {
+  const two = await network.mesh(2, bundles[1]);
+  const one = await network.mesh(1, bundles[0], { peers: [at(2, two)] });
   await Promise.all([one.linked('+2'), two.linked('+1')]);
-  return { one, two, cable };
+  return { one, two };
+}
+
+async function linkThroughProxy(delayMs = 0) {
+  const two = await network.mesh(2, bundles[1]);
+  const proxy = await network.proxy(two.mesh.port, delayMs);
+  const one = await network.mesh(1, bundles[0], { peers: [proxy.at(2)] });
+  await Promise.all([one.linked('+2'), two.linked('+1')]);
+  return { one, two, proxy };
 }
 
 describe('links', () => {
   it.each(['lower', 'higher'])('can be dialled by the %s id; messages arrive in order both ways', async (dials) => {
-    const one = await shop.mesh(1, bundles[0]);
-    const two = await shop.mesh(2, bundles[1]);
+    const one = await network.mesh(1, bundles[0]);
+    const two = await network.mesh(2, bundles[1]);
     if (dials === 'lower') one.mesh.setPeers([at(2, two)]);
     else two.mesh.setPeers([at(1, one)]);
     await Promise.all([one.linked('+2'), two.linked('+1')]);
@@ -40,7 +49,7 @@ describe('links', () => {
 
   it('form one link when two kiosks dial each other at the same moment', async () => {
     const pairs = await Promise.all(
-      Array.from({ length: 24 }, async () => [await shop.mesh(1, bundles[0]), await shop.mesh(2, bundles[1])] as const),
+      Array.from({ length: 24 }, async () => [await network.mesh(1, bundles[0]), await network.mesh(2, bundles[1])] as const),
     );
     // The higher id waits before it dials. Over the pairs, the lower one's call comes before, during and after the other.
     await Promise.all(
@@ -48,7 +57,7 @@ describe('links', () => {
         // At most six pairs dial at once. On a busy machine, more handshakes would all run into their timeout.
         await pairs[index - 6]?.[0].linked('+2');
         // Two addresses each way, so up to four calls cross.
-        const ways = async (kiosk: number, station: Station) => [at(kiosk, station), (await shop.cable(station.mesh.port)).at(kiosk)];
+        const ways = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
         const [toOne, toTwo] = [await ways(1, one), await ways(2, two)];
         two.mesh.setPeers(toOne);
         await setTimeout(HIGHER_WAITS_MS - 100 + 8 * index);
@@ -56,7 +65,7 @@ describe('links', () => {
         await Promise.all([one.linked('+2'), two.linked('+1')]);
       }),
     );
-    const connections = ({ mesh }: Station) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
+    const connections = ({ mesh }: TestMesh) => (mesh as unknown as { listener: { sockets: Set<unknown> } }).listener.sockets.size;
     for (const [one, two] of pairs) {
       await expect.poll(() => connections(one) + connections(two)).toBe(1);
       expect([one.mesh.send(2, request(1)), two.mesh.send(1, request(1))]).toEqual([true, true]);
@@ -66,11 +75,11 @@ describe('links', () => {
   });
 
   it('are tried at each address of a kiosk, and by host name', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const nobody = await shop.mesh(3, bundles[2]);
+    const two = await network.mesh(2, bundles[1]);
+    const nobody = await network.mesh(3, bundles[2]);
     const old = at(2, nobody);
     await nobody.mesh.close();
-    const one = await shop.mesh(1, bundles[0], {
+    const one = await network.mesh(1, bundles[0], {
       peers: [old, { ...old, host: 'no-such-kiosk.invalid' }, { ...at(2, two), host: 'localhost' }],
     });
     await one.linked('+2');
@@ -79,17 +88,17 @@ describe('links', () => {
   });
 
   it('work over IPv6', async () => {
-    const two = await shop.mesh(2, bundles[1], { host: '::1' });
-    const one = await shop.mesh(1, bundles[0], { peers: [{ ...at(2, two), host: '::1' }] });
+    const two = await network.mesh(2, bundles[1], { host: '::1' });
+    const one = await network.mesh(1, bundles[0], { peers: [{ ...at(2, two), host: '::1' }] });
     await Promise.all([one.linked('+2'), two.linked('+1')]);
   });
 
   it('connect each pair of three kiosks once', async () => {
-    const three = await shop.mesh(3, bundles[2]);
-    const two = await shop.mesh(2, bundles[1], { peers: [at(3, three)] });
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two), at(3, three)] });
-    await Promise.all([one, two, three].map((station) => station.until(() => station.links.length === 2)));
-    expect([one, two, three].map((station) => station.mesh.linked())).toEqual([
+    const three = await network.mesh(3, bundles[2]);
+    const two = await network.mesh(2, bundles[1], { peers: [at(3, three)] });
+    const one = await network.mesh(1, bundles[0], { peers: [at(2, two), at(3, three)] });
+    await Promise.all([one, two, three].map((node) => node.until(() => node.links.length === 2)));
+    expect([one, two, three].map((node) => node.mesh.linked())).toEqual([
       [2, 3],
       [1, 3],
       [1, 2],
@@ -97,10 +106,7 @@ describe('links', () => {
   });
 
   it('last on a network where an answer takes two seconds', { timeout: 60_000 }, async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const cable = await shop.cable(two.mesh.port, 1_000);
-    const one = await shop.mesh(1, bundles[0], { peers: [cable.at(2)] });
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
+    const { one, two } = await linkThroughProxy(1_000);
     await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
     one.mesh.send(2, request(1));
     two.mesh.send(1, request(2));
@@ -109,9 +115,9 @@ describe('links', () => {
   });
 
   it('are restored at once after a closed socket', async () => {
-    const { one, two, cable } = await cabled();
+    const { one, two, proxy } = await linkThroughProxy();
     const cutAt = performance.now();
-    cable.cut();
+    proxy.cut();
     await Promise.all([one.linked('-2'), two.linked('-1')]);
     // This takes milliseconds. The heartbeat could not have noticed it before its timeout.
     expect(performance.now() - cutAt).toBeLessThan(PING_TIMEOUT_MS);
@@ -122,9 +128,9 @@ describe('links', () => {
   });
 
   it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
-    const { one, two, cable } = await cabled();
+    const { one, two, proxy } = await linkThroughProxy();
     const heldAt = performance.now();
-    cable.hold();
+    proxy.hold();
     for (let slot = 1; slot <= 5; slot += 1) {
       one.mesh.send(2, request(slot));
       two.mesh.send(1, request(slot));
@@ -133,7 +139,7 @@ describe('links', () => {
     expect(performance.now() - heldAt).toBeLessThan(2 * (PING_INTERVAL_MS + PING_TIMEOUT_MS));
     for (let slot = 6; slot <= 9; slot += 1)
       expect([one.mesh.send(2, request(slot)), two.mesh.send(1, request(slot))]).toEqual([false, false]);
-    cable.release();
+    proxy.release();
     await Promise.all([one.linked('+2'), two.linked('+1')]);
     one.mesh.send(2, request(99));
     two.mesh.send(1, request(99));
@@ -142,15 +148,13 @@ describe('links', () => {
   });
 
   it('give a restarted peer no messages for its earlier run', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)] });
-    await one.linked('+2');
+    const { one, two } = await linkDirectly();
     const { port } = two.mesh;
     await two.mesh.close();
     await one.linked('-2');
     expect(one.mesh.linked()).toEqual([]);
     for (let slot = 1; slot <= 5; slot += 1) expect(one.mesh.send(2, request(slot))).toBe(false);
-    const again = await shop.mesh(2, bundles[1], { port });
+    const again = await network.mesh(2, bundles[1], { port });
     await one.linked('+2', '-2', '+2');
     one.mesh.send(2, request(99));
     await again.received(1);
@@ -159,8 +163,8 @@ describe('links', () => {
   });
 
   it('replace an old link that this side still thinks alive', async () => {
-    const { one, two, cable } = await cabled();
-    cable.cutNear();
+    const { one, two, proxy } = await linkThroughProxy();
+    proxy.cutNear();
     await one.linked('+2', '-2', '+2');
     await two.linked('+1', '-1', '+1');
     one.mesh.send(2, request(1));
@@ -172,35 +176,33 @@ describe('links', () => {
   });
 
   it('report two processes with one id', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)] });
-    await one.linked('+2');
-    await shop.mesh(1, bundles[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
+    const { two } = await linkDirectly();
+    await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: { incarnation: 'another1' } });
     await two.refused(/kiosk 1 runs twice/);
   });
 
   it('follow peers that are added, moved or removed', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const three = await shop.mesh(3, bundles[2]);
-    const one = await shop.mesh(1, bundles[0]);
+    const two = await network.mesh(2, bundles[1]);
+    const three = await network.mesh(3, bundles[2]);
+    const one = await network.mesh(1, bundles[0]);
     one.mesh.setPeers([at(2, two)]);
     await one.linked('+2');
     one.mesh.setPeers([at(2, two), at(3, three)]);
     await one.linked('+2', '+3');
     // The existing link stays. The next one uses the new address.
-    const cable = await shop.cable(two.mesh.port);
-    one.mesh.setPeers([cable.at(2)]);
+    const proxy = await network.proxy(two.mesh.port);
+    one.mesh.setPeers([proxy.at(2)]);
     expect(one.mesh.linked()).toEqual([2, 3]);
     two.mesh.relink();
     await one.linked('+3', '-2', '+2');
-    cable.cut();
+    proxy.cut();
     await one.linked('+2', '-2', '+2');
     await three.mesh.close();
     await one.linked('+2', '-3');
   });
 
   it('refuse a message to itself', async () => {
-    const one = await shop.mesh(1, bundles[0]);
+    const one = await network.mesh(1, bundles[0]);
     expect(() => one.mesh.send(1, request(1))).toThrow(/to itself/);
     expect(one.mesh.send(2, request(1))).toBe(false);
   });
@@ -208,9 +210,7 @@ describe('links', () => {
   it.each(['dialler', 'listener'] as const)(
     'a message that is too large ends the link, is told of, and the link comes back (from the %s)',
     async (from) => {
-      const two = await shop.mesh(2, bundles[1]);
-      const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)] });
-      await Promise.all([one.linked('+2'), two.linked('+1')]);
+      const { one, two } = await linkDirectly();
       const [sender, to, receiver] = from === 'dialler' ? [one, 2, two] : [two, 1, one];
       sender.mesh.send(to, { t: 'read', id: 'x'.repeat(MESSAGE_BYTES_MAX), hops: 0 });
       await receiver.refused(/sent a message of more than 1000000 bytes/);
@@ -220,27 +220,10 @@ describe('links', () => {
   );
 
   it('carry the largest page of the log', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)] });
-    await Promise.all([one.linked('+2'), two.linked('+1')]);
-    const commands = Array.from({ length: 2_000 }, (_, index) => ({
-      op: 'buy' as const,
-      requestId: `k1:${index}`,
-      kiosk: 1,
-      clerk: '\u5238'.repeat(64),
-      issued: 1,
-      at: 1,
-      items: [{ event: 'match', category: 'adult', n: 2 }],
-    }));
-    const page: Message = {
-      t: 'log-page',
-      generation: 1,
-      recovery: '',
-      chosen: 1,
-      entries: [
-        { slot: 1, ballot: { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' }, value: { kind: 'batch', at: 0, commands } },
-      ],
-    };
+    const { one, two } = await linkDirectly();
+    const commands = Array.from({ length: 2_000 }, (_, index) => buy(`k1:${index}`, '2 match', { clerk: '\u5238'.repeat(64) }));
+    const entries = [{ slot: 1, ballot: ballot(1), value: batch(...commands) }];
+    const page: Message = { t: 'log-page', generation: 1, recovery: '', chosen: 1, entries };
     expect(Buffer.byteLength(JSON.stringify(page))).toBeGreaterThan(2 * 256 * 1024);
     two.mesh.send(1, page);
     await one.received(1);
@@ -252,26 +235,26 @@ describe('start and end', () => {
   it('waits for a port in use, and dials others meanwhile', async () => {
     const busy = net.createServer();
     await new Promise<void>((resolve) => busy.listen(0, '127.0.0.1', resolve));
-    shop.later(() => busy.close());
+    network.onCleanup(() => busy.close());
     const { port } = busy.address() as net.AddressInfo;
-    const one = await shop.mesh(1, bundles[0]);
-    const two = await shop.mesh(2, bundles[1], { port, peers: [at(1, one)] });
+    const one = await network.mesh(1, bundles[0]);
+    const two = await network.mesh(2, bundles[1], { port, peers: [at(1, one)] });
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));
     await Promise.all([one.linked('+2'), two.linked('+1')]);
     busy.close();
     await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
-    const three = await shop.mesh(3, bundles[2], { peers: [at(2, two)] });
+    const three = await network.mesh(3, bundles[2], { peers: [at(2, two)] });
     await three.linked('+2');
   });
 
   it('fails with a remedy if it can never listen', async () => {
-    const start = shop.mesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
+    const start = network.mesh(1, bundles[0], { host: '203.0.113.7', port: 7401 });
     await expect(start).rejects.toThrow(MeshError);
     await expect(start).rejects.toThrow("can't listen on port 7401 (EADDRNOTAVAIL); correct this kiosk's port in the site file");
   });
 
   it('calls nothing back after close, closes the sockets of its peers, and can be closed twice', async () => {
-    const { one, two } = await cabled();
+    const { one, two } = await linkThroughProxy();
     await two.mesh.close();
     await two.mesh.close();
     await one.linked('-2');
@@ -283,8 +266,8 @@ describe('start and end', () => {
   });
 
   it('does not wait long for a frozen peer', async () => {
-    const { two, cable } = await cabled();
-    cable.hold();
+    const { two, proxy } = await linkThroughProxy();
+    proxy.hold();
     const from = performance.now();
     await two.mesh.close();
     // Neither the heartbeat nor the WebSocket's own limit of 30 s could have ended the link by then.
@@ -292,8 +275,8 @@ describe('start and end', () => {
   });
 
   it('leaves nothing open after a failed start', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    await expect(shop.mesh(1, bundles[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
+    const two = await network.mesh(2, bundles[1]);
+    await expect(network.mesh(1, bundles[0], { host: '203.0.113.7', peers: [at(2, two)] })).rejects.toThrow(MeshError);
     expect(two.links).toEqual([]);
   });
 });

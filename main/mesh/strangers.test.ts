@@ -6,22 +6,22 @@ import { io, type Socket } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import { admit } from './admission';
-import { at, makeBundles, makeHello, request, type Station, Workshop } from './fixtures';
+import { at, makeBundles, makeHello, request, type TestMesh, TestNetwork } from './fixtures';
 import type { TlsFiles } from './index';
 import { Refusals } from './refusals';
 import { CHOSEN_EVENT, HELLO_EVENT, MESSAGE_EVENT, REFUSALS_MAX, REPEAT_REFUSAL_MS } from './settings';
 
 let bundles: readonly [TlsFiles, TlsFiles, TlsFiles];
 let strangers: readonly [TlsFiles, TlsFiles, TlsFiles];
-const shop = new Workshop();
+const network = new TestNetwork();
 
 beforeAll(async () => {
   [bundles, strangers] = await Promise.all([makeBundles(), makeBundles('uid11111')]);
 });
-afterEach(() => shop.closeAll());
+afterEach(() => network.closeAll());
 
 /** A socket.io client with a kiosk's certificate that sends anything. */
-function rogueClient(station: Station, files: TlsFiles, hello: object): Socket {
+function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
   const settings = {
     transports: ['websocket'],
     forceNew: true,
@@ -29,8 +29,8 @@ function rogueClient(station: Station, files: TlsFiles, hello: object): Socket {
     auth: { ...hello },
     checkServerIdentity: () => undefined,
   };
-  const socket = io(`https://127.0.0.1:${station.mesh.port}`, { ...settings, ...files });
-  shop.later(() => socket.disconnect());
+  const socket = io(`https://127.0.0.1:${node.mesh.port}`, { ...settings, ...files });
+  network.onCleanup(() => socket.disconnect());
   // As the lower id does.
   socket.emit(CHOSEN_EVENT);
   return socket;
@@ -42,7 +42,7 @@ async function rogueServer(files: TlsFiles, behave: (socket: ServerSocket) => vo
   const server = new Server(secure, { transports: ['websocket'], serveClient: false });
   server.on('connection', behave);
   await new Promise<void>((resolve) => secure.listen(0, '127.0.0.1', resolve));
-  shop.later(() => server.close());
+  network.onCleanup(() => server.close());
   return (secure.address() as AddressInfo).port;
 }
 
@@ -52,8 +52,8 @@ function refusal(socket: Socket): Promise<string> {
 
 describe('strangers (S15)', () => {
   it('a certificate of another site is refused, and both sides say why', async () => {
-    const two = await shop.mesh(2, bundles[1]);
-    const one = await shop.mesh(1, { ...strangers[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
+    const two = await network.mesh(2, bundles[1]);
+    const one = await network.mesh(1, { ...strangers[0], ca: bundles[0].ca }, { peers: [at(2, two)] });
     await two.refused(/refused a link.*: its certificate is from another site/);
     await one.refused(
       /no link with kiosk 2 at 127\.0\.0\.1:\d+: it closes the connection at once, perhaps because it refuses this kiosk's certificate/,
@@ -62,8 +62,8 @@ describe('strangers (S15)', () => {
   });
 
   it('a kiosk does not link with a kiosk of another site', async () => {
-    const two = await shop.mesh(2, strangers[1]);
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)] });
+    const two = await network.mesh(2, strangers[1]);
+    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)] });
     await one.refused(/no link with kiosk 2 at 127\.0\.0\.1:\d+: its certificate is from another site/);
     expect([one.links, two.links]).toEqual([[], []]);
   });
@@ -73,7 +73,7 @@ describe('strangers (S15)', () => {
     ['an old TLS', (place) => tls.connect({ ...place, ...bundles[0], maxVersion: 'TLSv1.2' })],
     ['plain text', (place) => net.connect(place).end('GET / HTTP/1.0\r\n\r\n')],
   ])('%s is refused', async (_what, dial) => {
-    const two = await shop.mesh(2, bundles[1]);
+    const two = await network.mesh(2, bundles[1]);
     const socket = dial({ host: '127.0.0.1', port: two.mesh.port });
     socket.on('error', () => undefined).resume();
     await two.refused(/refused a link.*: the caller is not a kiosk, it shows no certificate of this site/);
@@ -93,14 +93,14 @@ describe('strangers (S15)', () => {
       new RegExp(`kiosk-1 speaks protocol version ${PROTOCOL_VERSION + 1}, kiosk-2 version ${PROTOCOL_VERSION}: update the older one`),
     ],
   ])('%s is refused, and both sides say why', async (_what, changes, words) => {
-    const two = await shop.mesh(2, bundles[1]);
-    const one = await shop.mesh(1, bundles[0], { peers: [at(2, two)], hello: changes });
+    const two = await network.mesh(2, bundles[1]);
+    const one = await network.mesh(1, bundles[0], { peers: [at(2, two)], hello: changes });
     await Promise.all([one.refused(words), two.refused(words)]);
     expect([one.links, two.links]).toEqual([[], []]);
   });
 
   it('an id other than that in the certificate is refused', async () => {
-    const two = await shop.mesh(2, bundles[1]);
+    const two = await network.mesh(2, bundles[1]);
     expect(await refusal(rogueClient(two, bundles[2], makeHello(1)))).toMatch(
       /kiosk-3 claims to be kiosk 1, but its certificate says otherwise/,
     );
@@ -129,18 +129,18 @@ describe('strangers (S15)', () => {
   });
 
   it('the log tells another kiosk at an address from another program', async () => {
-    const three = await shop.mesh(3, bundles[2]);
+    const three = await network.mesh(3, bundles[2]);
     const web = https.createServer(bundles[1], (_request, response) => response.end('hello'));
     await new Promise<void>((resolve) => web.listen(0, '127.0.0.1', resolve));
-    shop.later(() => {
+    network.onCleanup(() => {
       web.closeAllConnections();
       web.close();
     });
     const plain = net.createServer((socket) => socket.end('220 mail\r\n').on('error', () => undefined));
     await new Promise<void>((resolve) => plain.listen(0, '127.0.0.1', resolve));
-    shop.later(() => plain.close());
+    network.onCleanup(() => plain.close());
     const port = (server: net.Server) => (server.address() as AddressInfo).port;
-    const one = await shop.mesh(1, bundles[0], {
+    const one = await network.mesh(1, bundles[0], {
       peers: [at(2, three), { kiosk: 3, host: '127.0.0.1', port: port(plain) }],
     });
     await one.refused(/no link with kiosk 2 at .*: kiosk-3 answers there, not kiosk-2: correct the address of one of them/);
@@ -153,7 +153,7 @@ describe('strangers (S15)', () => {
 
 describe('rogue peers (S34)', () => {
   it('no message can harm its receiver', async () => {
-    const two = await shop.mesh(2, bundles[1]);
+    const two = await network.mesh(2, bundles[1]);
     const rogue = rogueClient(two, bundles[0], makeHello(1));
     await two.linked('+1');
     const crafted = { t: { toString: 1, valueOf: 1 } };
@@ -177,7 +177,7 @@ describe('rogue peers (S34)', () => {
   });
 
   it('a broken frame ends the link and nothing else', async () => {
-    const two = await shop.mesh(2, bundles[1]);
+    const two = await network.mesh(2, bundles[1]);
     const rogue = rogueClient(two, bundles[0], makeHello(1));
     await two.linked('+1');
     rogue.io.engine.write('2["m"');
@@ -195,7 +195,7 @@ describe('rogue peers (S34)', () => {
       socket.emit(HELLO_EVENT, null);
       socket.emit(MESSAGE_EVENT, request(2));
     });
-    const one = await shop.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.linked('+2', '-2');
     await one.refused(/the greeting of kiosk-2 could not be read/);
     expect(one.links).toEqual(['+2', '-2']);
@@ -204,7 +204,7 @@ describe('rogue peers (S34)', () => {
 
   it('a hello of another site never becomes a link', async () => {
     const port = await rogueServer(bundles[1], (socket) => socket.emit(HELLO_EVENT, makeHello(2, { uid: 'uid99999' })));
-    const one = await shop.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
+    const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
     await one.refused(/refused a link: kiosk-2 belongs to site one \(uid uid99999\)/);
     expect(one.links).toEqual([]);
   });
@@ -214,8 +214,10 @@ describe('rogue peers (S34)', () => {
     const rogue = new Server(server, { transports: ['websocket'], serveClient: false });
     rogue.use((_socket, next) => next(new Error(`\u001b[31mno\n${'x'.repeat(5_000)}`)));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    shop.later(() => rogue.close());
-    const one = await shop.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port: (server.address() as AddressInfo).port }] });
+    network.onCleanup(() => rogue.close());
+    const one = await network.mesh(1, bundles[0], {
+      peers: [{ kiosk: 2, host: '127.0.0.1', port: (server.address() as AddressInfo).port }],
+    });
     await one.refused(/it refused: \[31mno x{100}/);
     expect(one.refusals[0]!.length).toBeLessThan(300);
   });

@@ -6,13 +6,13 @@ import { Manager } from 'socket.io-client';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createAuthority, createKioskCertificate } from '../site/authority';
 import { readSerial } from '../site/load';
-import { at, UID, Workshop } from './fixtures';
+import { at, TestNetwork, UID } from './fixtures';
 import type { LinkRefusal, TlsFiles } from './index';
 import { CONNECT_TIMEOUT_MS, REMOVED_GRACE_MS, SILENCE_MS, STRANGERS_PER_ADDRESS } from './settings';
 
 /** Certificates that change while the mesh runs, kiosks that are removed, and the resources that strangers can use. */
 
-const shop = new Workshop();
+const network = new TestNetwork();
 let make: (kiosk: number, days?: number) => Promise<TlsFiles>;
 let one: TlsFiles;
 let two: TlsFiles;
@@ -22,24 +22,24 @@ beforeAll(async () => {
   make = async (kiosk, days) => ({ ...(await createKioskCertificate(authority, kiosk, '127.0.0.1', days)), ca: authority.cert });
   [one, two] = await Promise.all([make(1), make(2)]);
 });
-afterEach(() => shop.closeAll());
+afterEach(() => network.closeAll());
 
 describe('certificates', () => {
   it('are refused by either side after they expire', async () => {
     const expired = await make(1, -1);
-    const listener = await shop.mesh(2, two);
-    const dialer = await shop.mesh(1, expired, { peers: [at(2, listener)] });
+    const listener = await network.mesh(2, two);
+    const dialer = await network.mesh(1, expired, { peers: [at(2, listener)] });
     await listener.refused(/refused a link.*: its certificate has expired, or the clocks of the two machines differ/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
-    const late = await shop.mesh(2, await make(2, -1));
-    const caller = await shop.mesh(1, one, { peers: [at(2, late)] });
+    const late = await network.mesh(2, await make(2, -1));
+    const caller = await network.mesh(1, one, { peers: [at(2, late)] });
     await caller.refused(/no link with kiosk 2 .*: its certificate has expired/);
     expect([late.links, caller.links]).toEqual([[], []]);
   });
 
   it('are used on every new link after a renewal, without a restart', async () => {
-    const listener = await shop.mesh(2, two);
-    const dialer = await shop.mesh(1, one, { peers: [at(2, listener)] });
+    const listener = await network.mesh(2, two);
+    const dialer = await network.mesh(1, one, { peers: [at(2, listener)] });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
     const [newOne, newTwo] = await Promise.all([make(1), make(2)]);
     listener.mesh.renew(newTwo);
@@ -53,7 +53,7 @@ describe('certificates', () => {
     });
     expect(shown).toBe(readSerial(newTwo.cert));
     // From here on only the new certificate is accepted, so the dialler must show it.
-    const strict = await shop.mesh(3, await make(3), { isRevoked: (serial) => serial === readSerial(one.cert) });
+    const strict = await network.mesh(3, await make(3), { isRevoked: (serial) => serial === readSerial(one.cert) });
     dialer.mesh.setPeers([at(2, listener), at(3, strict)]);
     await dialer.linked('+3');
     dialer.mesh.relink();
@@ -65,14 +65,14 @@ describe('certificates', () => {
 
   it('are refused by either side once they are revoked', async () => {
     const isRevoked = (serial: string) => serial === readSerial(one.cert);
-    const listener = await shop.mesh(2, two, { isRevoked });
-    const dialer = await shop.mesh(1, one, { peers: [at(2, listener)] });
+    const listener = await network.mesh(2, two, { isRevoked });
+    const dialer = await network.mesh(1, one, { peers: [at(2, listener)] });
     await listener.refused(/the certificate of kiosk-1 is revoked/);
     expect([listener.links, dialer.links]).toEqual([[], []]);
-    const stolen = await shop.mesh(2, two);
-    const caller = await shop.mesh(1, await make(1), { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
+    const stolen = await network.mesh(2, two);
+    const caller = await network.mesh(1, await make(1), { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
     await caller.refused(/the certificate of kiosk-2 is revoked/);
-    for (const station of [dialer, stolen]) await station.refused(/told that it is revoked/);
+    for (const node of [dialer, stolen]) await node.refused(/told that it is revoked/);
     expect(caller.links).toEqual([]);
   });
 });
@@ -81,8 +81,8 @@ describe('a kiosk that is removed while it is linked', () => {
   it.each(['the listening', 'the dialling'])('loses its link and learns why: %s side removes', async (side) => {
     const refusal: { now: LinkRefusal | null } = { now: null };
     const linkRefusal = () => refusal.now;
-    const listener = await shop.mesh(2, two, side === 'the listening' ? { linkRefusal } : {});
-    const dialer = await shop.mesh(1, one, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
+    const listener = await network.mesh(2, two, side === 'the listening' ? { linkRefusal } : {});
+    const dialer = await network.mesh(1, one, { peers: [at(2, listener)], ...(side === 'the dialling' ? { linkRefusal } : {}) });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
     const [here, there] = side === 'the listening' ? [listener, dialer] : [dialer, listener];
     refusal.now = { message: 'it was removed from the site at slot 9', removedFrom: 9 };
@@ -105,44 +105,44 @@ describe('another log of the site', () => {
   };
 
   it('is named to the refused kiosk, whichever side dials', async () => {
-    const listener = await shop.mesh(2, two, { linkRefusal: () => later });
-    const dialer = await shop.mesh(1, one, { peers: [at(2, listener)] });
-    await dialer.until(() => dialer.later.includes('2 of 2'));
-    const caller = await shop.mesh(1, one, { linkRefusal: () => later });
-    const called = await shop.mesh(2, two);
+    const listener = await network.mesh(2, two, { linkRefusal: () => later });
+    const dialer = await network.mesh(1, one, { peers: [at(2, listener)] });
+    await dialer.until(() => dialer.otherLogs.includes('2 of 2'));
+    const caller = await network.mesh(1, one, { linkRefusal: () => later });
+    const called = await network.mesh(2, two);
     caller.mesh.setPeers([at(2, called)]);
-    await called.until(() => called.later.includes('1 of 2'));
+    await called.until(() => called.otherLogs.includes('1 of 2'));
   });
 
   it('is ignored if the certificate of the kiosk is revoked', async () => {
-    const stolen = await shop.mesh(2, two, { linkRefusal: () => ({ ...later, removedFrom: 9 }) });
-    const caller = await shop.mesh(1, one, { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
+    const stolen = await network.mesh(2, two, { linkRefusal: () => ({ ...later, removedFrom: 9 }) });
+    const caller = await network.mesh(1, one, { peers: [at(2, stolen)], isRevoked: (serial) => serial === readSerial(two.cert) });
     await caller.refused(/it refused: kiosk 2 is of generation 2/);
     await stolen.refused(/refused a link: kiosk 2 is of generation 2/);
-    expect([caller.later, caller.removed]).toEqual([[], []]);
+    expect([caller.otherLogs, caller.removed]).toEqual([[], []]);
   });
 });
 
 describe('a stranger', () => {
   it('cannot take the place of a kiosk, however many silent connections it opens', { timeout: 60_000 }, async () => {
-    const listener = await shop.mesh(2, two);
+    const listener = await network.mesh(2, two);
     const { port } = listener.mesh;
     let ended = 0;
     let over = false;
-    const knock = () => {
+    const connect = () => {
       const socket = net.connect(port, '127.0.0.1').on('error', () => undefined);
       socket.resume().on('close', () => {
         ended += 1;
-        if (!over) knock();
+        if (!over) connect();
       });
-      shop.later(() => socket.destroy());
+      network.onCleanup(() => socket.destroy());
     };
-    shop.later(() => {
+    network.onCleanup(() => {
       over = true;
     });
-    for (let count = 0; count < 3 * STRANGERS_PER_ADDRESS; count += 1) knock();
+    for (let count = 0; count < 3 * STRANGERS_PER_ADDRESS; count += 1) connect();
     await listener.refused(/turned away connections from 127\.0\.0\.1: too many at once that show no certificate of this site/);
-    const dialer = await shop.mesh(1, one, { peers: [at(2, listener)] });
+    const dialer = await network.mesh(1, one, { peers: [at(2, listener)] });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
     // The remaining ones are closed, too.
     over = true;
@@ -152,7 +152,7 @@ describe('a stranger', () => {
   });
 
   it('cannot keep an unfinished request or hello open, even with a certificate', async () => {
-    const listener = await shop.mesh(2, two);
+    const listener = await network.mesh(2, two);
     const { port } = listener.mesh;
     const began = performance.now();
     const identity = { ...one, checkServerIdentity: () => undefined };
@@ -174,7 +174,7 @@ describe('a stranger', () => {
   });
 
   it('gets nothing by HTTP; a header that is too long ends the connection', async () => {
-    const listener = await shop.mesh(2, two);
+    const listener = await network.mesh(2, two);
     const ask = (path: string, headers: Record<string, string> = {}) =>
       new Promise<number | string>((resolve) => {
         const request = https.get(

@@ -1,4 +1,4 @@
-import { createHash, generateKeyPairSync, sign } from 'node:crypto';
+import { generateKeyPairSync, sign } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -6,14 +6,14 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { unwrap } from '../cli/command';
 import { cli } from '../cli/testing/run';
-import { canonicalJson } from '../hash';
+import { canonicalJson, hashText } from '../hash';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readArchive } from '../storage';
 import { chainHash, FIRST_HASH, type Tickets } from '../tickets';
 import { audit, formatReport } from './audit';
 import { writeExport } from './exportFile';
 import { openSource, type Source } from './source';
-import { folderOf, sold, UID } from './testing/sold';
+import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
 const KEYS = generateKeyPairSync('ed25519');
 const SITE = { uid: UID, publicKeys: [KEYS.publicKey], droppedKeys: [] };
@@ -24,7 +24,7 @@ let entries: readonly AppliedEntry[];
 let tickets: Tickets;
 beforeEach(async () => {
   root = await mkdtemp(path.join(os.tmpdir(), 'qk-audit-'));
-  ({ entries, tickets } = sold(LAST));
+  ({ entries, tickets } = makeHistory(LAST));
 });
 afterEach(() => rm(root, { recursive: true, force: true }));
 
@@ -32,7 +32,11 @@ async function source(given: string): Promise<Source> {
   return unwrap(await openSource(given));
 }
 
-/** The history with one changed entry. `rehash` also computes all later hashes again, as somebody with the program could. */
+async function auditOne(given: string, site: typeof SITE | null) {
+  return (await audit([await source(given)], site))[0]!;
+}
+
+/** Returns the history with one changed entry. `rehash` also computes all later hashes again, as somebody with the program could. */
 function forge(change: (entry: AppliedEntry) => AppliedEntry, slot: number, rehash: boolean): AppliedEntry[] {
   let hash = FIRST_HASH;
   return entries.map((original) => {
@@ -42,28 +46,33 @@ function forge(change: (entry: AppliedEntry) => AppliedEntry, slot: number, reha
   });
 }
 
-function cheaper(entry: AppliedEntry): AppliedEntry {
+function lowerTotal(entry: AppliedEntry): AppliedEntry {
   return JSON.parse(JSON.stringify(entry).replace(/"total":\d+/, '"total":1')) as AppliedEntry;
 }
 
-/** The same entry by another clerk. That changes no result. */
-function blamed(entry: AppliedEntry): AppliedEntry {
+/** Attributes an entry to another clerk, which changes none of its results. */
+function changeClerk(entry: AppliedEntry): AppliedEntry {
   return JSON.parse(JSON.stringify(entry).replace('"operator"', '"somebody"')) as AppliedEntry;
 }
 
 async function auditFolder(forged: readonly AppliedEntry[], snapshot: Tickets | null = null) {
   const folder = path.join(root, `data-${(await readdir(root)).length}`);
-  await folderOf(folder, forged, snapshot);
-  return (await audit([await source(folder)], null))[0]!;
+  await writeDataFolder(folder, forged, snapshot);
+  return auditOne(folder, null);
 }
 
-async function exported(file: string, key: typeof KEYS.privateKey | null = KEYS.privateKey): Promise<string> {
+async function writeBackup(file: string, key: typeof KEYS.privateKey | null = KEYS.privateKey): Promise<string> {
   const target = path.join(root, file);
   async function* all() {
     yield* entries;
   }
   expect(await writeExport(target, { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 }, all(), key)).toMatchObject({ ok: true });
   return target;
+}
+
+async function readExportLines(): Promise<string[]> {
+  const text = String(gunzipSync(await readFile(await writeBackup('good.export'))));
+  return text.trim().split('\n');
 }
 
 describe('the audit of a data folder', () => {
@@ -93,7 +102,7 @@ describe('the audit of a data folder', () => {
     const target =
       entries.find((entry) => entry.slot >= slot && JSON.stringify(entry).includes('"total"'))?.slot ??
       entries.findLast((entry) => JSON.stringify(entry).includes('"total"'))!.slot;
-    const result = await auditFolder(forge(cheaper, target, false));
+    const result = await auditFolder(forge(lowerTotal, target, false));
     expect(result.finding).toMatchObject({ slot: target, what: expect.stringMatching(/^the chain of hashes breaks here/) });
     expect(result.totals.slots).toBe(target - 1);
     const text = formatReport(result);
@@ -102,7 +111,7 @@ describe('the audit of a data folder', () => {
   });
 
   it('finds a wrong result even if all hashes were computed again', async () => {
-    const result = await auditFolder(forge(cheaper, 33, true));
+    const result = await auditFolder(forge(lowerTotal, 33, true));
     expect(result.finding).toMatchObject({
       slot: 33,
       what: expect.stringMatching(/the results are wrong: command 1 has .*"total":1.*should have .*"total":1000/),
@@ -110,14 +119,14 @@ describe('the audit of a data folder', () => {
   });
 
   it('finds a rewritten history with valid results by the snapshot, another kiosk, or a signed backup', async () => {
-    const forged = forge(blamed, 33, true);
+    const forged = forge(changeClerk, 33, true);
     expect(canonicalJson(forged[32])).not.toBe(canonicalJson(entries[32]));
     expect(await auditFolder(forged)).toMatchObject({ finding: null, problems: [] });
     expect((await auditFolder(forged, tickets)).problems).toEqual([
       expect.stringMatching(/the snapshot there has .*rewritten, with new hashes/),
     ]);
-    await folderOf(path.join(root, 'a'), forged);
-    await folderOf(path.join(root, 'b'), entries);
+    await writeDataFolder(path.join(root, 'a'), forged);
+    await writeDataFolder(path.join(root, 'b'), entries);
     const [first, second] = await audit([await source(path.join(root, 'a')), await source(path.join(root, 'b'))], null);
     // It is not known which of the two was rewritten, so neither is verified.
     for (const [result, other] of [
@@ -128,7 +137,7 @@ describe('the audit of a data folder', () => {
       expect(result).toMatchObject({ finding: { slot: 33, what }, totals: { slots: LAST } });
       expect(formatReport(result)).toMatch(/totals of the whole history.*THE HISTORY IS NOT VERIFIED/s);
     }
-    const file = await exported('season.export');
+    const file = await writeBackup('season.export');
     const [folder, signed] = await audit([await source(path.join(root, 'a')), await source(file)], SITE);
     expect(signed).toMatchObject({ finding: { slot: 33 }, signature: 'checked' });
     expect(folder).toMatchObject({ finding: { slot: 33 }, signature: 'none', totals: { slots: LAST } });
@@ -149,8 +158,8 @@ describe('the audit of a data folder', () => {
     expect((await auditFolder(entries.slice(0, LAST - 5), tickets)).problems).toEqual([
       expect.stringMatching(/it ends at slot 55, but there is a snapshot of slot 60: the entries between are missing/),
     ]);
-    await folderOf(path.join(root, 'whole'), entries);
-    await folderOf(path.join(root, 'cut'), entries.slice(0, LAST - 5));
+    await writeDataFolder(path.join(root, 'whole'), entries);
+    await writeDataFolder(path.join(root, 'cut'), entries.slice(0, LAST - 5));
     const [whole, cut] = await audit([await source(path.join(root, 'whole')), await source(path.join(root, 'cut'))], null);
     expect(formatReport(whole!)).not.toContain('more slots');
     expect(formatReport(cut!)).toMatch(/whole has 5 more slots/);
@@ -164,18 +173,15 @@ describe('the audit of a data folder', () => {
       [entries.map((entry) => (entry.slot === 20 ? 'sold' : entry)), /this is not an entry of a log/],
     ];
     for (const [list, words] of tampered) {
-      const lines = gunzipSync(await readFile(await exported('good.export')))
-        .toString()
-        .trim()
-        .split('\n');
+      const lines = await readExportLines();
       await writeFile(file, gzipSync([lines[0], ...list.map((item) => JSON.stringify(item)), lines.at(-1)].join('\n')));
-      expect((await audit([await source(file)], SITE))[0]!.finding!.what).toMatch(words);
+      expect((await auditOne(file, SITE)).finding!.what).toMatch(words);
     }
   });
 
   it('finds the slot of a line changed by hand, also in the newest file, and ignores a torn end', async () => {
     const folder = path.join(root, 'data');
-    await folderOf(folder, entries);
+    await writeDataFolder(folder, entries);
     const [name] = await readdir(path.join(folder, 'archive'));
     expect(name).toMatch(/-open\.db$/);
     const file = path.join(folder, 'archive', name!);
@@ -189,12 +195,12 @@ describe('the audit of a data folder', () => {
       expect(result).toMatchObject({ problems: [expect.stringContaining(`was changed at slot ${slot}:`)], totals: { slots: slot - 1 } });
     }
     await writeFile(file, text.slice(0, -40), 'latin1');
-    expect((await audit([await source(folder)], null))[0]).toMatchObject({ problems: [], totals: { slots: LAST - 1 } });
+    expect(await auditOne(folder, null)).toMatchObject({ problems: [], totals: { slots: LAST - 1 } });
   });
 
   it('reports a damaged file, and history that is still missing', async () => {
     const folder = path.join(root, 'data');
-    await folderOf(folder, entries);
+    await writeDataFolder(folder, entries);
     const [name] = await readdir(path.join(folder, 'archive'));
     const file = path.join(folder, 'archive', name!);
     const bytes = await readFile(file);
@@ -202,21 +208,19 @@ describe('the audit of a data folder', () => {
     // A restarted kiosk closes the file and names it by its slots.
     await rm(file);
     await writeFile(path.join(folder, 'archive', `${'1'.padStart(12, '0')}-${String(LAST).padStart(12, '0')}.db`), bytes);
-    expect((await audit([await source(folder)], null))[0]!.problems).toEqual([
+    expect((await auditOne(folder, null)).problems).toEqual([
       expect.stringMatching(/the file .* is damaged or was changed at slot 3\d: a running kiosk fetches it again/),
     ]);
     const late = path.join(root, 'late');
-    await folderOf(late, entries.slice(30));
-    expect((await audit([await source(late)], null))[0]!.problems).toEqual([
-      expect.stringMatching(/the history up to slot 30 is not complete yet/),
-    ]);
+    await writeDataFolder(late, entries.slice(30));
+    expect((await auditOne(late, null)).problems).toEqual([expect.stringMatching(/the history up to slot 30 is not complete yet/)]);
   });
 });
 
 describe('a backup file', () => {
   it('is verified if the site signed it, and not after a change of any byte', { timeout: 60_000 }, async () => {
-    const file = await exported('season.export');
-    expect((await audit([await source(file)], SITE))[0]).toMatchObject({
+    const file = await writeBackup('season.export');
+    expect(await auditOne(file, SITE)).toMatchObject({
       finding: null,
       problems: [],
       signature: 'checked',
@@ -235,10 +239,10 @@ describe('a backup file', () => {
   });
 
   it('is not verified if it is unsigned, signed with another key, of another site, or unchecked', async () => {
-    const problems = async (file: string, site: typeof SITE | null) => (await audit([await source(file)], site))[0]!.problems;
-    const file = await exported('season.export');
+    const problems = async (file: string, site: typeof SITE | null) => (await auditOne(file, site)).problems;
+    const file = await writeBackup('season.export');
     expect(await problems(file, null)).toEqual([expect.stringContaining('its signature is not checked: add --site FILE')]);
-    expect(await problems(await exported('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
+    expect(await problems(await writeBackup('plain.export', null), SITE)).toEqual([expect.stringContaining('it is not signed')]);
     const foreign = generateKeyPairSync('ed25519');
     expect(await problems(file, { ...SITE, publicKeys: [foreign.publicKey] })).toEqual([
       expect.stringContaining('not signed by this site'),
@@ -252,7 +256,7 @@ describe('a backup file', () => {
   });
 
   it('is reported if it is cut short or not a backup', async () => {
-    const file = await exported('season.export');
+    const file = await writeBackup('season.export');
     const bytes = await readFile(file);
     const cut = path.join(root, 'cut.export');
     for (const length of [0, 1, 20, bytes.length >> 1, bytes.length - 1]) {
@@ -268,25 +272,15 @@ describe('a backup file', () => {
 
 describe('the last line of a backup', () => {
   it('has a signature over site, length and last hash, in a format that never changes', async () => {
-    const lines = gunzipSync(await readFile(await exported('good.export')))
-      .toString()
-      .trim()
-      .split('\n');
+    const lines = await readExportLines();
     const file = path.join(root, 'said.export');
     const problems = async (change: { uid?: string; slots?: number; hash?: string }) => {
-      const digest = createHash('sha256')
-        .update(
-          lines
-            .slice(0, -1)
-            .map((line) => `${line}\n`)
-            .join(''),
-        )
-        .digest('hex');
+      const digest = hashText(`${lines.slice(0, -1).join('\n')}\n`);
       const { uid, slots, hash } = { uid: UID, slots: LAST, hash: tickets.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.privateKey);
       const tail = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
       await writeFile(file, gzipSync([...lines.slice(0, -1), tail].join('\n')));
-      return (await audit([await source(file)], SITE))[0]!.problems;
+      return (await auditOne(file, SITE)).problems;
     };
     expect(await problems({})).toEqual([]);
     expect(await problems({ slots: LAST + 1 })).toEqual([expect.stringContaining(`says that it ends at slot ${LAST + 1}`)]);
@@ -295,9 +289,9 @@ describe('the last line of a backup', () => {
   });
 
   it('is never written for an invalid history', async () => {
-    const before = await readFile(await exported('season.export'));
+    const before = await readFile(await writeBackup('season.export'));
     async function* forged() {
-      yield* forge(cheaper, 33, true);
+      yield* forge(lowerTotal, 33, true);
     }
     const file = path.join(root, 'season.export');
     const head = { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 };
@@ -315,14 +309,14 @@ describe('npm run audit', () => {
 
   it('prints text or JSON, and returns an exit status', async () => {
     const folder = path.join(root, 'data');
-    await folderOf(folder, entries);
+    await writeDataFolder(folder, entries);
     expect(await run(folder)).toMatchObject({ status: 0, out: expect.stringContaining('THE HISTORY IS VERIFIED') });
     expect(JSON.parse((await run(folder, '--json')).out)).toMatchObject({ finding: null, totals: { slots: LAST } });
     const forged = path.join(root, 'forged');
-    await folderOf(forged, forge(cheaper, 33, false));
+    await writeDataFolder(forged, forge(lowerTotal, 33, false));
     expect(await run(forged)).toMatchObject({ status: 1, out: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/) });
     const rewritten = path.join(root, 'rewritten');
-    await folderOf(rewritten, forge(blamed, 33, true), tickets);
+    await writeDataFolder(rewritten, forge(changeClerk, 33, true), tickets);
     expect(await run(rewritten)).toMatchObject({ status: 1, out: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s) });
     expect(await run()).toMatchObject({ status: 2 });
     expect(await run(path.join(root, 'nothing'))).toMatchObject({
@@ -335,7 +329,7 @@ describe('npm run audit', () => {
 
   it('changes nothing in the folder', async () => {
     const folder = path.join(root, 'data');
-    await folderOf(folder, entries, tickets);
+    await writeDataFolder(folder, entries, tickets);
     const look = async () => {
       const names = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       return Promise.all(

@@ -11,7 +11,7 @@ import { siteFileIn } from '../site/load';
 import { Store } from '../storage';
 import { Tickets } from '../tickets';
 import { checkLedger } from './doctor/checks';
-import { folderOf, sold, soldOffline, UID } from './testing/sold';
+import { makeHistory, UID, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
 const LAST = 60;
 
@@ -32,9 +32,9 @@ function backup(data: string, file: string) {
 
 describe('a backup', () => {
   it('of a data folder is complete, signed, verified, and readable only by its owner', async () => {
-    const { entries, tickets } = sold(LAST);
+    const { entries, tickets } = makeHistory(LAST);
     const data = path.join(root, 'data');
-    await folderOf(data, entries, tickets);
+    await writeDataFolder(data, entries, tickets);
     const file = path.join(root, 'season.backup');
     expect(await backup(data, file)).toMatchObject({
       status: 0,
@@ -46,9 +46,9 @@ describe('a backup', () => {
   });
 
   it('is refused for another site’s folder and for one that is no kiosk’s, and never restored into a folder with data', async () => {
-    const { entries } = sold(LAST);
+    const { entries } = makeHistory(LAST);
     const data = path.join(root, 'data');
-    await folderOf(data, entries);
+    await writeDataFolder(data, entries);
     const file = path.join(root, 'season.backup');
     expect(await cli('restore', data, '1', '--site', site, '--data', data, '--nothing-since')).toMatchObject({
       status: 1,
@@ -67,10 +67,10 @@ describe('a backup', () => {
   });
 
   it('restores a kiosk whose next ballot is higher than all in the log', async () => {
-    const { entries } = sold(LAST);
+    const { entries } = makeHistory(LAST);
     const data = path.join(root, 'data');
     const later = { round: 41, priority: 9, kiosk: 9, incarnation: 'ffffffffffffffff' };
-    await folderOf(
+    await writeDataFolder(
       data,
       entries.map((entry) => (entry.slot === 30 ? { ...entry, ballot: later } : entry)),
     );
@@ -87,9 +87,9 @@ describe('a backup', () => {
   });
 
   it('is not restored before the operator has said, for each event with tickets left, what was sold since', async () => {
-    const { entries } = sold(LAST);
+    const { entries } = makeHistory(LAST);
     const data = path.join(root, 'data');
-    await folderOf(data, entries);
+    await writeDataFolder(data, entries);
     const restored = path.join(root, 'restored');
     const asked = await cli('restore', data, '1', '--site', site, '--data', restored);
     expect(asked).toMatchObject({ status: 1, error: expect.stringContaining('would be sold AGAIN') });
@@ -108,9 +108,9 @@ describe('a backup', () => {
     ['has lost its end', (slot: number) => slot <= 50, /ends at slot 50, but there is a snapshot of slot 60/],
     ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is still being fetched/],
   ])('of a history that %s is not written', async (_what, kept, words) => {
-    const { entries, tickets } = sold(LAST);
+    const { entries, tickets } = makeHistory(LAST);
     const data = path.join(root, 'data');
-    await folderOf(
+    await writeDataFolder(
       data,
       entries.filter(({ slot }) => kept(slot)),
       tickets,
@@ -138,7 +138,7 @@ describe('offline sales', () => {
   const ALL = { problems: [], finding: null, totals: { sales: 30, taken: 36_000, events: [{ sold: 30 }] } };
 
   it.each([0, 2, 30])('count once in the audit of a folder and of its backup, when %i of 30 are reported', async (reported) => {
-    await soldOffline(at('data'), 30, reported);
+    await writeOfflineFolder(at('data'), 30, reported);
     expect(await backup(at('data'), at('backup'))).toMatchObject({ status: 0 });
     for (const source of ['data', 'backup']) expect(await totals(at(source))).toMatchObject({ ...ALL, offline: 30 - reported });
   });
@@ -148,7 +148,7 @@ describe('offline sales', () => {
     ['backup', '--sold-up-to=match=35'],
     ['data', '--nothing-since'],
   ])('are restored with their prints from %s, %s', async (source, option) => {
-    await soldOffline(at('data'), 30, 2);
+    await writeOfflineFolder(at('data'), 30, 2);
     await backup(at('data'), at('backup'));
     expect(await restore(source, option)).toMatchObject({ status: 0 });
     expect(await totals(at('restored'))).toMatchObject({ ...ALL, offline: 0 });
@@ -158,7 +158,7 @@ describe('offline sales', () => {
   });
 
   it('are found in a ledger that was set aside', async () => {
-    const entries = await soldOffline(at('data'), 30, 2);
+    const entries = await writeOfflineFolder(at('data'), 30, 2);
     const store = await open('data', true);
     await store.archive.append(entries);
     await store.close();
@@ -166,14 +166,14 @@ describe('offline sales', () => {
   });
 
   it('can not be changed in a backup', async () => {
-    await soldOffline(at('data'), 5, 0);
+    await writeOfflineFolder(at('data'), 5, 0);
     await backup(at('data'), at('backup'));
     await writeFile(at('backup'), gzipSync(String(gunzipSync(await readFile(at('backup')))).replace('offline-5', 'offline-6')));
     expect(await totals(at('backup'))).toMatchObject({ problems: ['the file was changed after it was written'] });
   });
 
   it('in a damaged ledger fail the audit, the backup and the doctor', async () => {
-    await soldOffline(at('data'), 5, 0);
+    await writeOfflineFolder(at('data'), 5, 0);
     expect(await checkLedger(at('data'), UID)).toMatchObject({ state: 'good' });
     await writeFile(at('data/ledger.db'), (await readFile(at('data/ledger.db'), 'utf8')).replace('offline-2', 'offline-7'));
     const damaged = expect.stringContaining('ledger.db is damaged');

@@ -7,7 +7,7 @@ import { cli } from '../cli/testing/run';
 import { highWaterMarkFolder } from '../site/folders';
 import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
-import { folderOf, sold, UID } from './testing/sold';
+import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
 /** What the operator's programs do to the folders that they are pointed at. */
 
@@ -26,7 +26,7 @@ async function put(name: string, text = 'mine'): Promise<void> {
 
 async function sell(): Promise<void> {
   await put('site/site.json', JSON.stringify({ ...JSON.parse(await readFile(at('site/site.json'), 'utf8')), uid: UID }));
-  await folderOf(at('data'), sold(5).entries);
+  await writeDataFolder(at('data'), makeHistory(5).entries);
 }
 
 beforeEach(async () => {

@@ -15,7 +15,7 @@ import { audit } from './audit';
 import { writeExport } from './exportFile';
 import { PIECE_BYTES, readCodeFile, sealing, unsealed, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
-import { sold, UID } from './testing/sold';
+import { makeHistory, UID } from './testing/sold';
 
 const CODE = newCode();
 const TAG_BYTES = 16;
@@ -91,7 +91,7 @@ describe('an encrypted file', () => {
 describe('an encrypted backup', () => {
   it('can be verified only with its code, is readable only by its owner, and reveals no sales', async () => {
     const file = path.join(root, 'season.backup');
-    const { entries } = sold(60);
+    const { entries } = makeHistory(60);
     async function* all(): AsyncGenerator<AppliedEntry> {
       yield* entries;
     }

@@ -6,7 +6,7 @@ import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
 import { refunds } from '../requests/handlers/refunds';
 import { Tickets } from '../tickets';
-import { batch, bootstrap, event } from '../tickets/fixtures';
+import { batch, bootstrap, buy, event, PIN } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';
 import { exportCsv } from './exports';
 import { Hours } from './hours';
@@ -16,9 +16,11 @@ import { searchSales } from './search';
 
 const HOUR_MS = 3_600_000;
 const CLERKS = ['ann', 'bob', 'çelik'];
+const ANN = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
 
-interface Deed {
+interface SaleSpec {
   readonly n: number;
+  /** Whether the sale has a second item, one child's ticket for the match. */
   readonly two: boolean;
   readonly event: 'match' | 'gala';
   readonly category: 'adult' | 'child';
@@ -30,7 +32,7 @@ interface Deed {
   readonly end: 'live' | 'void' | 'cancel';
 }
 
-const deed: fc.Arbitrary<Deed> = fc.record({
+const saleSpec: fc.Arbitrary<SaleSpec> = fc.record({
   n: fc.integer({ min: 1, max: 3 }),
   two: fc.boolean(),
   event: fc.constantFrom('match' as const, 'gala' as const),
@@ -47,8 +49,9 @@ function apply(tickets: Tickets, command: Command): void {
 }
 
 /** Makes these sales, and undoes some of them. */
-function play(deeds: readonly Deed[], tickets = opened()): Tickets {
-  for (const [index, { n, two, event: of, category, kiosk, clerk, at, payment, end }] of deeds.entries()) {
+function applySales(specs: readonly Partial<SaleSpec>[], tickets = openOffice()): Tickets {
+  for (const [index, saleSpec] of specs.entries()) {
+    const { n = 1, two = false, event: of = 'match', category = 'adult', kiosk = 1, clerk = 0, at = 0, payment = 'cash', end } = saleSpec;
     const base = { kiosk, clerk: CLERKS[clerk]!, issued: 0, at };
     const items = [{ event: of, category, n }, ...(two ? [{ event: 'match', category: 'child', n: 1 }] : [])];
     const slot = tickets.applied + 1;
@@ -61,13 +64,13 @@ function play(deeds: readonly Deed[], tickets = opened()): Tickets {
   return tickets;
 }
 
-function opened(capacity = 1_000): Tickets {
+function openOffice(capacity = 1_000): Tickets {
   const tickets = new Tickets();
   tickets.apply(1, bootstrap(event('match', capacity), event('gala', capacity)));
   return tickets;
 }
 
-function partsOf(tickets: Tickets) {
+function searchDeps(tickets: Tickets) {
   return {
     tickets: () => tickets,
     readCode: (text: string) => {
@@ -78,23 +81,23 @@ function partsOf(tickets: Tickets) {
   };
 }
 
-function totalsOf(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
+function createTotals(tickets: () => Tickets, timeZone = 'UTC'): SalesTotals {
   return new SalesTotals({ tickets, hours: new Hours(() => timeZone), kioskName: (kiosk) => `Gate ${kiosk}` });
 }
 
 function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
-  const salesTotals = totalsOf(() => tickets);
+  const salesTotals = createTotals(() => tickets);
   return {
     site: 'ucsb',
     locality: { currency: 'USD', timeZone: 'UTC' },
-    search: (query) => searchSales(query, partsOf(tickets)),
+    search: (query) => searchSales(query, searchDeps(tickets)),
     report: (query) => salesTotals.report(query),
     shifts: (before, limit) => tickets.shifts.list(before, limit),
   };
 }
 
 /** All sales, in the order of the log. */
-function all(tickets: Tickets): SaleView[] {
+function listSales(tickets: Tickets): SaleView[] {
   const sales: SaleView[] = [];
   for (let slot = 2; slot <= tickets.applied; slot += 1) {
     const sale = tickets.sale(`${slot}.1`);
@@ -119,10 +122,10 @@ describe('a search', () => {
       { requiredKeys: [] },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(deed, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (deeds, asked, limit) => {
-        const tickets = play(deeds);
+      fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, asked, limit) => {
+        const tickets = applySales(specs);
         const number = asked.text === undefined ? null : Number(asked.text);
-        const expected = all(tickets)
+        const expected = listSales(tickets)
           .filter(
             (sale) =>
               (asked.kiosk === undefined || sale.kiosk === asked.kiosk) &&
@@ -138,7 +141,7 @@ describe('a search', () => {
           .reverse();
         const found: SaleView[] = [];
         for (let before: number | undefined; ; ) {
-          const page = await searchSales({ ...asked, limit, ...(before === undefined ? {} : { before }) }, partsOf(tickets));
+          const page = await searchSales({ ...asked, limit, ...(before === undefined ? {} : { before }) }, searchDeps(tickets));
           found.push(...page.sales);
           expect(page.sales.length).toBeLessThanOrEqual(limit);
           if (page.next === null) break;
@@ -151,9 +154,11 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id or code', async () => {
-    const tickets = play([{ n: 2, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 5, payment: 'card', end: 'live' }]);
+    const tickets = applySales([
+      { n: 2, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 5, payment: 'card', end: 'live' },
+    ]);
     const find = async (text: string, rest = {}) =>
-      (await searchSales({ text, limit: 9, ...rest }, partsOf(tickets))).sales.map(({ sale }) => sale);
+      (await searchSales({ text, limit: 9, ...rest }, searchDeps(tickets))).sales.map(({ sale }) => sale);
     for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
     // A code with a wrong secret is forged, and must not lead to a sale.
     for (const text of ['3.1', 'r3', 'code 3.1', 'code 2.1 7', '3', '0', 'x']) expect(await find(text)).toEqual([]);
@@ -162,15 +167,14 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id only if it also matches the other criteria', async () => {
-    const tickets = opened();
-    const shift = { kiosk: 1, clerk: 'ann', issued: 0, at: 1 };
-    apply(tickets, { op: 'shift', requestId: 's1', ...shift, action: { kind: 'open', float: 0 } });
+    const tickets = openOffice();
+    apply(tickets, { op: 'shift', requestId: 's1', ...ANN, action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
     apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
     // The same by ticket number, which is a search through all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
       const count = async (rest: object) =>
-        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, partsOf(tickets))).sales.length;
+        (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, searchDeps(tickets))).sales.length;
       for (const [fits, not] of [
         [{ event: 'gala' }, { event: 'match' }],
         [{ kiosk: 1 }, { kiosk: 2 }],
@@ -192,20 +196,10 @@ describe('a search', () => {
     const ROWS_PER_TURN = 5_000;
     /** Enough for a binary search, and to decode the sale that it finds. */
     const LOOKUP_ROWS = 30;
-    const tickets = opened(1_000_000);
+    const tickets = openOffice(1_000_000);
     for (let slot = 2; slot < 2 + SALES / 100; slot += 1) {
-      const commands = Array.from(
-        { length: 100 },
-        (_, index): Command => ({
-          op: 'buy',
-          requestId: `k1-9f3a77cc01:${slot}-${index}`,
-          kiosk: 1 + (index % 5),
-          clerk: CLERKS[index % 2]!,
-          issued: 0,
-          at: slot * 1_000,
-          items: [{ event: 'match', category: 'adult', n: 2 }],
-        }),
-      );
+      const sender = (index: number) => ({ kiosk: 1 + (index % 5), clerk: CLERKS[index % 2]!, at: slot * 1_000 });
+      const commands = Array.from({ length: 100 }, (_, index) => buy(`k1-9f3a77cc01:${slot}-${index}`, '2 match', sender(index)));
       tickets.apply(slot, batch(...commands));
     }
     // Decoding a sale reads its row a second time.
@@ -231,7 +225,7 @@ describe('a search', () => {
         endTurn();
         turn = setImmediate(onTurn);
       });
-      const { sales } = await searchSales({ limit: 50, ...query }, partsOf(tickets)).finally(() => clearImmediate(turn));
+      const { sales } = await searchSales({ limit: 50, ...query }, searchDeps(tickets)).finally(() => clearImmediate(turn));
       endTurn();
       expect(sales, name).toHaveLength(count);
       expect(total, name).toBeGreaterThan(0);
@@ -242,11 +236,13 @@ describe('a search', () => {
 });
 
 describe('an open screen', () => {
-  const sale: Deed = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
-  const base = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  const sale: SaleSpec = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'cash', end: 'live' };
   /** One sale for the gala, and then many for the match, each in an hour of its own. */
   const season = (sales: number) =>
-    play([{ ...sale, event: 'gala' }, ...Array.from({ length: sales }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))], opened(10_000));
+    applySales(
+      [{ ...sale, event: 'gala' }, ...Array.from({ length: sales }, (_, hour) => ({ ...sale, at: hour * HOUR_MS }))],
+      openOffice(10_000),
+    );
 
   it('repeats its queries after a sale with work that does not depend on the history', async () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(Sums.prototype, 'add')];
@@ -255,7 +251,7 @@ describe('an open screen', () => {
       const tickets = season(sales);
       tickets.inventory.pools[1]!.cancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
-      const reports = new Reports({ ...partsOf(tickets), history, salesTotals: totalsOf(() => tickets) } as never);
+      const reports = new Reports({ ...searchDeps(tickets), history, salesTotals: createTotals(() => tickets) } as never);
       const ask = () =>
         Promise.all([
           reports.search({ event: 'gala', limit: 60 }),
@@ -264,7 +260,7 @@ describe('an open screen', () => {
           reports.membershipChanges(),
         ]);
       await ask();
-      play([sale], tickets);
+      applySales([sale], tickets);
       vi.clearAllMocks();
       expect(await ask()).toMatchObject([{ sales: [{ sale: '2.1' }] }, { totals: { sales: sales + 2 } }, { sales: 1 }, [{ slot: 1 }]]);
       return [...spies, history.range].map(({ mock }) => mock.calls.length);
@@ -277,17 +273,19 @@ describe('an open screen', () => {
     [{ payment: 'card' }, { op: 'payment', sale: '150.1', payment: { kind: 'card' } }],
   ] as const)('finds an old sale that has come to match %o', async (filter, change) => {
     const tickets = season(300);
-    const search = async () => (await searchSales({ ...filter, limit: 60 }, partsOf(tickets))).sales;
+    const search = async () => (await searchSales({ ...filter, limit: 60 }, searchDeps(tickets))).sales;
     expect(await search()).toEqual([]);
-    apply(tickets, { ...base, requestId: 'change', ...change });
+    apply(tickets, { ...ANN, requestId: 'change', ...change });
     expect(await search()).toMatchObject([{ sale: '150.1' }]);
   });
 });
 
 describe('reports', () => {
   it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
-    const tickets = play([{ n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' }]);
-    const totals = totalsOf(() => tickets);
+    const tickets = applySales([
+      { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card', end: 'live' },
+    ]);
+    const totals = createTotals(() => tickets);
     const left = async (from: SalesTotals, event?: string) => {
       const { sales, backSales } = (await from.report({ event })).totals;
       return sales - backSales;
@@ -297,106 +295,96 @@ describe('reports', () => {
       ['match', 1, [1, 1, 0]],
       ['gala', 2, [0, 0, 0]],
     ] as const) {
-      apply(tickets, {
-        op: 'void',
-        requestId: event + number,
-        kiosk: 1,
-        clerk: 'max',
-        issued: 0,
-        at: 0,
-        sale: '2.1',
-        tickets: [{ event, number }],
-      });
-      for (const from of [totals, totalsOf(() => tickets)])
+      apply(tickets, { op: 'void', requestId: event + number, ...ANN, sale: '2.1', tickets: [{ event, number }] });
+      for (const from of [totals, createTotals(() => tickets)])
         expect([await left(from), await left(from, 'gala'), await left(from, 'match')]).toEqual(expected);
     }
   });
 
   it('have the same sums as a count of every sale, at any time', { timeout: 120_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(deed, { maxLength: 12 }), fc.array(deed, { maxLength: 6 }), fc.boolean(), async (first, second, jump) => {
-        let tickets = play(first);
-        const salesTotals = totalsOf(() => tickets);
-        await salesTotals.report({});
-        // Sometimes a snapshot replaces the state.
-        if (jump) tickets = new Tickets(tickets.snapshot());
-        play(second, tickets);
-        const report = await salesTotals.report({});
-        const sales = all(tickets).filter(({ status }) => status !== 'cancelled');
-        const voids = sales.filter(({ status }) => status === 'void');
-        const figures = (sold: readonly SaleView[], back: readonly SaleView[]) => ({
-          sales: sold.length,
-          tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-          cents: sold.reduce((sum, { total }) => sum + total, 0),
-          backSales: back.length,
-          backTickets: back.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
-          backCents: back.reduce((sum, { total }) => sum + total, 0),
-        });
-        expect(report.totals).toEqual(figures(sales, voids));
-        for (const kiosk of [1, 2, 3, 9])
-          expect(report.kiosks.find((one) => one.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
-            kiosk,
-            name: `Gate ${kiosk}`,
-            ...figures(
-              sales.filter((sale) => sale.kiosk === kiosk),
-              voids.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
-            ),
+      fc.asyncProperty(
+        fc.array(saleSpec, { maxLength: 12 }),
+        fc.array(saleSpec, { maxLength: 6 }),
+        fc.boolean(),
+        async (first, second, jump) => {
+          let tickets = applySales(first);
+          const salesTotals = createTotals(() => tickets);
+          await salesTotals.report({});
+          // Sometimes a snapshot replaces the state.
+          if (jump) tickets = new Tickets(tickets.snapshot());
+          applySales(second, tickets);
+          const report = await salesTotals.report({});
+          const sales = listSales(tickets).filter(({ status }) => status !== 'cancelled');
+          const voids = sales.filter(({ status }) => status === 'void');
+          const figures = (sold: readonly SaleView[], back: readonly SaleView[]) => ({
+            sales: sold.length,
+            tickets: sold.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+            cents: sold.reduce((sum, { total }) => sum + total, 0),
+            backSales: back.length,
+            backTickets: back.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length,
+            backCents: back.reduce((sum, { total }) => sum + total, 0),
           });
-        for (const clerk of [...CLERKS, 'max'])
-          expect(report.clerks.find((one) => one.clerk === clerk)?.cents ?? 0).toBe(
-            figures(
-              sales.filter((sale) => sale.clerk === clerk),
-              [],
-            ).cents,
-          );
-        for (const payment of ['cash', 'card'] as const)
-          expect(report.payments.find((one) => one.payment === payment)).toEqual({
-            payment,
-            ...figures(
-              sales.filter((sale) => sale.payment.kind === payment),
-              voids.filter((sale) => sale.payment.kind === payment),
-            ),
-          });
-        for (const { from, sales: count } of report.hours)
-          expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
-        const tickets2 = report.events.reduce((sum, { tickets: n, categories }) => {
-          expect(categories.reduce((of, category) => of + category.tickets, 0)).toBe(n);
-          return sum + n;
-        }, 0);
-        expect(tickets2).toBe(report.totals.tickets);
-      }),
+          expect(report.totals).toEqual(figures(sales, voids));
+          for (const kiosk of [1, 2, 3, 9])
+            expect(report.kiosks.find((one) => one.kiosk === kiosk) ?? { kiosk, name: `Gate ${kiosk}`, ...figures([], []) }).toEqual({
+              kiosk,
+              name: `Gate ${kiosk}`,
+              ...figures(
+                sales.filter((sale) => sale.kiosk === kiosk),
+                voids.filter((sale) => sale.reversals[0]?.kiosk === kiosk),
+              ),
+            });
+          for (const clerk of [...CLERKS, 'max'])
+            expect(report.clerks.find((one) => one.clerk === clerk)?.cents ?? 0).toBe(
+              figures(
+                sales.filter((sale) => sale.clerk === clerk),
+                [],
+              ).cents,
+            );
+          for (const payment of ['cash', 'card'] as const)
+            expect(report.payments.find((one) => one.payment === payment)).toEqual({
+              payment,
+              ...figures(
+                sales.filter((sale) => sale.payment.kind === payment),
+                voids.filter((sale) => sale.payment.kind === payment),
+              ),
+            });
+          for (const { from, sales: count } of report.hours)
+            expect(count).toBe(sales.filter(({ at }) => Math.floor(at / HOUR_MS) * HOUR_MS === from).length);
+          const ticketCount = report.events.reduce((sum, { tickets: n, categories }) => {
+            expect(categories.reduce((of, category) => of + category.tickets, 0)).toBe(n);
+            return sum + n;
+          }, 0);
+          expect(ticketCount).toBe(report.totals.tickets);
+        },
+      ),
       { numRuns: 40 },
     );
   });
 
   it('start again if a snapshot has replaced the state', async () => {
-    const base = { two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, at: 10, payment: 'cash', end: 'live' } as const;
-    let tickets = play([
-      { ...base, n: 3 },
-      { ...base, n: 2, end: 'void' },
-    ]);
-    const salesTotals = totalsOf(() => tickets);
+    let tickets = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
+    const salesTotals = createTotals(() => tickets);
     expect((await salesTotals.report({})).totals).toMatchObject({ sales: 2, tickets: 5, backTickets: 2 });
     // The site began a new generation without the sales of this kiosk.
-    tickets = play([{ ...base, n: 1 }]);
+    tickets = applySales([{ n: 1 }]);
     expect((await salesTotals.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, backSales: 0 });
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {
-    const tickets = opened(50);
-    const who = { kiosk: 1, clerk: 'operator', issued: 0, at: 0 };
-    const pin = { salt: 'AAAAAAAAAAAAAAAAAAAAAA==', hash: 'AAAA' } as never;
+    const tickets = openOffice(50);
     apply(tickets, {
       op: 'clerk',
       requestId: 'a',
-      ...who,
-      action: { kind: 'add', target: 'ann', name: 'Ann Bell', permissions: ['clerks', 'sell'], pin },
+      ...ANN,
+      action: { kind: 'add', target: 'ann', name: 'Ann Bell', permissions: ['clerks', 'sell'], pin: PIN },
     });
     const sell = (requestId: string, kiosk: number, clerk: string, category: string, n: number) =>
-      apply(tickets, { op: 'buy', requestId, ...who, kiosk, clerk, items: [{ event: 'match', category, n }] });
+      apply(tickets, { op: 'buy', requestId, ...ANN, kiosk, clerk, items: [{ event: 'match', category, n }] });
     sell('b', 2, 'ann', 'adult', 3);
     sell('c', 1, 'zoe', 'child', 2);
-    const report = await totalsOf(() => tickets).report({});
+    const report = await createTotals(() => tickets).report({});
     expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
       ['match', 50, 45, 5],
       ['gala', 50, 50, 0],
@@ -417,13 +405,8 @@ describe('reports', () => {
   });
 
   it('can be limited to some hours and to one event', async () => {
-    const base = { n: 1, two: false, category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
-    const tickets = play([
-      { ...base, event: 'match', at: 10 },
-      { ...base, event: 'gala', at: HOUR_MS + 10 },
-      { ...base, event: 'match', at: 2 * HOUR_MS },
-    ]);
-    const salesTotals = totalsOf(() => tickets);
+    const tickets = applySales([{ at: 10 }, { event: 'gala', at: HOUR_MS + 10 }, { at: 2 * HOUR_MS }]);
+    const salesTotals = createTotals(() => tickets);
     expect((await salesTotals.report({ from: HOUR_MS })).totals.sales).toBe(2);
     expect((await salesTotals.report({ to: HOUR_MS })).totals.sales).toBe(1);
     const gala = await salesTotals.report({ event: 'gala' });
@@ -444,17 +427,16 @@ describe('reports', () => {
     const at = (utc: string) => hours.hourStart(Date.parse(utc));
     expect(at('2026-11-01T08:59:59Z')).toBe(Date.parse('2026-11-01T08:00:00Z'));
     expect(at('2026-11-01T09:00:00Z')).toBe(Date.parse('2026-11-01T09:00:00Z'));
-    const base = { n: 1, two: false, event: 'match', category: 'adult', kiosk: 1, clerk: 0, payment: 'cash', end: 'live' } as const;
-    const sold = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ ...base, at: Date.parse(utc) }));
-    const tickets = play(sold);
-    const salesTotals = totalsOf(() => tickets, 'America/Los_Angeles');
+    const sold = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ at: Date.parse(utc) }));
+    const tickets = applySales(sold);
+    const salesTotals = createTotals(() => tickets, 'America/Los_Angeles');
     const report = await salesTotals.report({});
     expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(sold.map((sale) => [sale.at - HOUR_MS / 2, 1]));
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
     expect((await salesTotals.report(day)).totals.sales).toBe(3);
     // In a time zone with a half-hour offset, hours begin between two hours of UTC.
-    const kolkata = totalsOf(() => tickets, 'Asia/Kolkata');
+    const kolkata = createTotals(() => tickets, 'Asia/Kolkata');
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
       sold.map(() => HOUR_MS / 2),
@@ -462,16 +444,15 @@ describe('reports', () => {
   });
 
   it('contain the shift, and who voided a sale, who approved it, and why', async () => {
-    const tickets = opened();
-    const ann = { kiosk: 1, clerk: 'ann', issued: 0 };
+    const tickets = openOffice();
     const items = [{ event: 'match', category: 'adult', n: 2 }];
-    apply(tickets, { op: 'shift', requestId: 's1', ...ann, at: 1_000, action: { kind: 'open', float: 10_000 } });
-    apply(tickets, { op: 'buy', requestId: 'r3', ...ann, at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
-    apply(tickets, { op: 'buy', requestId: 'r4', ...ann, at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
-    apply(tickets, { op: 'void', requestId: 'v5', ...ann, at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
-    apply(tickets, { op: 'shift', requestId: 's6', ...ann, at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
-    apply(tickets, { op: 'shift', requestId: 's7', ...ann, at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
-    apply(tickets, { op: 'cancel', requestId: 'c8', ...ann, at: 7_000, target: 'r3' });
+    apply(tickets, { op: 'shift', requestId: 's1', ...ANN, at: 1_000, action: { kind: 'open', float: 10_000 } });
+    apply(tickets, { op: 'buy', requestId: 'r3', ...ANN, at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
+    apply(tickets, { op: 'buy', requestId: 'r4', ...ANN, at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
+    apply(tickets, { op: 'void', requestId: 'v5', ...ANN, at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
+    apply(tickets, { op: 'shift', requestId: 's6', ...ANN, at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
+    apply(tickets, { op: 'shift', requestId: 's7', ...ANN, at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
+    apply(tickets, { op: 'cancel', requestId: 'c8', ...ANN, at: 7_000, target: 'r3' });
     const deps = exportDeps(tickets);
     expect((await exportCsv({ what: 'shifts' }, 'en', deps)).text.split('\r\n')[1]).toBe(
       '1,1,1,ann,1970-01-01 00:00:01,1970-01-01 00:00:06,100.00,24.00,24.00,0,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,24.00,0.00,0.00,0.00',
@@ -482,20 +463,18 @@ describe('reports', () => {
   });
 
   it('contain all sales that match the search, however many pages these are', async () => {
-    const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
-    const deps = exportDeps(play(Array.from({ length: 450 }, (_, at) => ({ ...base, at }))));
+    const deps = exportDeps(applySales(Array.from({ length: 450 }, (_, at) => ({ at }))));
     expect((await exportCsv({ what: 'sales', query: {} }, 'en', deps)).rows).toBe(450);
     expect((await exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en', deps)).rows).toBe(10);
   });
 
   it('contain each offline sale that matches the search once, before the sales of the log', async () => {
-    const base = { n: 1, two: false, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, payment: 'card', end: 'live' } as const;
-    const tickets = play(Array.from({ length: 250 }, (_, at) => ({ ...base, at })));
+    const tickets = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
     const reports = new Reports({
-      ...partsOf(tickets),
+      ...searchDeps(tickets),
       unreported: () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true }],
       history: { range: async () => [] },
-      salesTotals: totalsOf(() => tickets),
+      salesTotals: createTotals(() => tickets),
       site: 'ucsb',
       locality: () => tickets.locality!,
     });
@@ -507,7 +486,7 @@ describe('reports', () => {
 
   it('are CSV tables', async () => {
     const base = { n: 2, two: true, event: 'gala', category: 'adult', kiosk: 1, clerk: 0, at: 0, payment: 'card' } as const;
-    const tickets = play([
+    const tickets = applySales([
       { ...base, end: 'live' },
       { ...base, end: 'void' },
     ]);

@@ -54,7 +54,7 @@ export class ProgramClient {
 }
 
 /** The responses on standard output. Every line has to be one. */
-export function answersIn({ stdout }: { readonly stdout: string }): LinedResponse[] {
+export function parseResponses({ stdout }: { readonly stdout: string }): LinedResponse[] {
   return stdout
     .split('\n')
     .filter((line) => line !== '')

@@ -5,11 +5,12 @@ import type { Request } from '../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../shared/api/responses';
 import type { Actor, KioskService } from '../../../shared/api/service';
 import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
+import type { StatusResponse } from '../../../shared/commands/status';
 import { soldResult } from '../../../shared/testing/sale';
 
 type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
 
-/** A fake kiosk. The test gives its answers, and it keeps the requests. */
+/** A fake kiosk that records its requests, and responds as the test's handler says. */
 export class FakeService implements KioskService {
   currency = 'USD';
   readonly asked: Request[] = [];
@@ -23,8 +24,8 @@ export class FakeService implements KioskService {
     return this.handler(request, onProgress);
   }
 
-  /** Resolves when this many requests have come. */
-  async came(count: number): Promise<void> {
+  /** Resolves when this many requests have arrived. */
+  async waitForRequests(count: number): Promise<void> {
     while (this.asked.length < count) await once(this.arrivals, 'asked');
   }
 
@@ -43,7 +44,7 @@ export class FakeService implements KioskService {
 }
 
 /** A committed sale of one ticket. */
-export function sold(request: Request, ticket = 1): Response {
+export function soldResponse(request: Request, ticket = 1): Response {
   const requestId = request.op === 'buy' ? (request.id ?? '') : '';
   return {
     ok: true,
@@ -61,8 +62,8 @@ export function sold(request: Request, ticket = 1): Response {
   };
 }
 
-/** The answer to `show` of a kiosk with `applied` entries: the founding, then one sale per slot. */
-export function shown(request: Extract<Request, { op: 'show' }>, applied: number): ShowResponse {
+/** Returns the response to `show` of a kiosk whose log has `applied` entries: the bootstrap, and then one sale per slot. */
+export function showResponse(request: Extract<Request, { op: 'show' }>, applied: number): ShowResponse {
   const limit = request.last ?? SHOW_ENTRIES_MAX;
   const from = Math.max(1, request.from ?? applied - limit + 1);
   const log: LogEntryView[] = [];
@@ -107,42 +108,45 @@ function entry(slot: number): LogEntryView {
   };
 }
 
-/** Answers a sale, reads and the end at once, with `applied` entries in its log. */
-export function obliging(applied = 3): FakeService {
+/** The status of a healthy kiosk that is the only member of its site. */
+export const STATUS: StatusResponse = {
+  ok: true,
+  op: 'status',
+  kiosk: 1,
+  currency: 'USD',
+  incarnation: 'incarnation1',
+  role: 'leader',
+  leader: 1,
+  ballot: '1.0.1',
+  applied: 40,
+  committed: 41,
+  members: [1],
+  connected: [],
+  majority: true,
+  pid: 4711,
+  runtime: 'node 20.20.2',
+  version: '0.1.0',
+  problem: null,
+  notSelling: null,
+  lost: [],
+  warnings: [],
+};
+
+/** Returns a fake kiosk that has `applied` entries in its log, and responds to the common requests at once and successfully. */
+export function createHealthyService(applied = 3): FakeService {
   return new FakeService((request) => {
     switch (request.op) {
       case 'buy':
-        return sold(request);
+        return soldResponse(request);
       case 'show':
-        return shown(request, applied);
+        return showResponse(request, applied);
       case 'help':
         return { ok: true, op: 'help', text: HELP_TEXT };
       case 'stop':
       case 'exit':
         return { ok: true, op: request.op };
       case 'status':
-        return {
-          ok: true,
-          op: 'status',
-          kiosk: 1,
-          currency: 'USD',
-          incarnation: 'incarnation1',
-          role: 'leader',
-          leader: 1,
-          ballot: '1.0.1',
-          applied,
-          committed: applied,
-          members: [1],
-          connected: [],
-          majority: true,
-          pid: 1,
-          runtime: 'node',
-          version: '0.0.0',
-          problem: null,
-          notSelling: null,
-          lost: [],
-          warnings: [],
-        };
+        return { ...STATUS, applied, committed: applied };
       default:
         throw new Error(`no test asks this kiosk for ${request.op}`);
     }

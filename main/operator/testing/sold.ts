@@ -55,7 +55,7 @@ function valueAt(slot: number): Value {
 }
 
 /** The history of slots 1 to `last`, and the state after it. */
-export function sold(last: number, valueOfSlot = valueAt): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
+export function makeHistory(last: number, valueOfSlot = valueAt): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
   const tickets = new Tickets();
   const entries: AppliedEntry[] = [];
   for (let slot = 1; slot <= last; slot += 1) {
@@ -73,7 +73,7 @@ export function sold(last: number, valueOfSlot = valueAt): { readonly entries: r
 }
 
 /** Writes a data folder with this history, optionally with a snapshot of the last slot. */
-export async function folderOf(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
+export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
   const store = await Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
   await store.archive.append(entries);
   if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
@@ -84,7 +84,7 @@ export async function folderOf(folder: string, entries: readonly AppliedEntry[],
  * Writes the data folder of a kiosk that has made `count` offline sales of one ticket from reserve 2.1, and has printed the last one twice.
  * @returns its history, which has the first `reported` of these sales
  */
-export async function soldOffline(folder: string, count: number, reported: number): Promise<readonly AppliedEntry[]> {
+export async function writeOfflineFolder(folder: string, count: number, reported: number): Promise<readonly AppliedEntry[]> {
   const { incarnation } = BOOTSTRAP.members[0]!;
   const sales = Array.from(
     { length: count },
@@ -102,7 +102,7 @@ export async function soldOffline(folder: string, count: number, reported: numbe
       marks: { claims: [0], confirmed: [false], receipts: 0 },
     }),
   );
-  const { entries } = sold(2 + reported, (slot) => {
+  const { entries } = makeHistory(2 + reported, (slot) => {
     if (slot === 1) return { ...BOOTSTRAP, version: RESERVES_VERSION, events: [{ ...BOOTSTRAP.events[0]!, keep: 40 }] };
     const what =
       slot === 2 ? { op: 'lend', certificate: 'A', after: null } : { op: 'settle', reserve: '2.1', sales: [sales[slot - 3]], last: false };
