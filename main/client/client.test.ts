@@ -46,7 +46,7 @@ function start(args: readonly string[], environment: Readonly<Record<string, str
   return client;
 }
 
-/** The client of kiosk 1, with this test's data folder. */
+/** Starts the client of kiosk 1, with this test's data folder. */
 function prompt(...args: string[]): ProgramClient {
   return start(['1', '--data', data, ...args]);
 }
@@ -55,7 +55,7 @@ function run(...args: string[]): Promise<ProgramRun> {
   return prompt(...args).end();
 }
 
-/** A server on the kiosk's socket that handles each request as the test says. */
+/** Starts a server on the kiosk's socket, which passes each request to `onRequest`. */
 async function startRawServer(onRequest: (message: EndpointRequest, socket: net.Socket) => void): Promise<() => Promise<void>> {
   const sockets = new Set<net.Socket>();
   const server = net.createServer((socket) => {
@@ -364,7 +364,7 @@ describe('show as text', () => {
   });
 
   it('of one event stays within the requested slots, however few are about it', async () => {
-    // Every tenth slot is about gala. This fake kiosk counts entries, and returns some beyond the requested slots.
+    // Every tenth slot is about the gala. This fake kiosk pages by entries, so it returns some beyond the requested slots.
     await serve(
       new FakeService((request) => {
         const { from = 1, last = 1_000 } = request as Extract<Request, { op: 'show' }>;

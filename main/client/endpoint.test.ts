@@ -212,7 +212,7 @@ describe('the local endpoint', () => {
     const client = await open(service);
     for (let seq = 0; seq < total; seq += 1) client.ask(seq, { op: 'buy', items: [{ n: 1 }], id: `r${seq}` });
     await service.waitForRequests(1_024);
-    // Another client is served meanwhile. By its answer, everything that the first one sent has arrived.
+    // Another client is still served. Once it has its response, everything that the first client sent has arrived.
     const other = await RawClient.open(endpoint!.address);
     other.ask(1, { op: 'nothing' });
     await other.answer();
@@ -220,7 +220,7 @@ describe('the local endpoint', () => {
     for (const finish of waiting) finish();
     const replies = await client.next(total);
     expect(new Set(replies.map(({ seq }) => seq)).size).toBe(total);
-    // Data that was already read may still add a few.
+    // The bound is loose, because the endpoint still handles the requests that it had already buffered.
     expect(most).toBeLessThan(total / 2);
   });
 });

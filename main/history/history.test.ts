@@ -12,7 +12,7 @@ import { HistoryExchange } from './exchange';
 import { History } from './history';
 
 const BALLOT = { round: 1, priority: 0, kiosk: 1, incarnation: 'incarnation1' };
-/** More than fit into one archive file, or one message. */
+/** More entries than fit into one archive file or one message. */
 const LENGTH = 10_000;
 
 let root: string;

@@ -11,7 +11,7 @@ it('a kiosk is dialled at its newest addresses, and shown with the newest one', 
   const hosts = () => addresses.peers().map(({ host }) => host);
   expect(addresses.fromMembers([member(2, '10.0.1.2')])).toBe(true);
   expect(hosts()).toEqual(['10.0.1.2', '10.0.0.2']);
-  // Addresses that the file had before are not new.
+  // An address that the site file already had does not count as new.
   expect(addresses.fromSite(site('10.0.0.1', '10.0.0.2'))).toBe(false);
   expect(addresses.fromSite(site('10.0.0.1', '10.0.2.2'))).toBe(true);
   expect(addresses.get(2)?.host).toBe('10.0.2.2');

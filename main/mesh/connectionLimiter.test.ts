@@ -53,7 +53,7 @@ describe('the gate before TLS', () => {
     const { clock, call, speak } = gateAt();
     for (let turn = 0; turn < 5 * HANDSHAKES_BURST; turn += 1) call().destroy();
     const burst = () => {
-      // Bounded: without a limit the loop would never end.
+      // The loop is bounded, so that the test fails instead of hanging if the limiter never refuses.
       const spoken = Array.from({ length: 2 * HANDSHAKES_BURST }, () => {
         const caller = call();
         const may = speak(caller);
@@ -73,7 +73,7 @@ describe('the gate before TLS', () => {
   it('reserves places for addresses of the site that strangers cannot take', () => {
     const { gate, call, speak } = gateAt();
     gate.reserve('10.0.0.1');
-    // As a dual-stack socket writes it.
+    // A dual-stack socket reports an IPv4 address in this form.
     const own = call('::ffff:10.0.0.1');
     expect(speak(own)).toBe(true);
     const strangers = Array.from({ length: 3 * STRANGERS_MAX }, (_, index) => call(`10.0.1.${index}`));

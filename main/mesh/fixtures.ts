@@ -59,7 +59,7 @@ export class TestMesh {
   readonly otherLogs: string[] = [];
   private readonly waiting = new Set<() => void>();
 
-  /** Resolves when the condition holds; checks after each callback. The test's timeout bounds it. */
+  /** Resolves when the condition holds. It is checked after each callback, until the test times out. */
   async until(condition: () => boolean): Promise<void> {
     if (condition()) return;
     await new Promise<void>((resolve) => {
@@ -72,7 +72,7 @@ export class TestMesh {
     });
   }
 
-  /** Resolves when the newest link events are these. */
+  /** Resolves when the list of link events ends with these. */
   linked(...events: readonly string[]): Promise<void> {
     return this.until(() => events.every((event, index) => this.links.at(index - events.length) === event));
   }
@@ -158,7 +158,7 @@ export class TestNetwork {
 interface Pair {
   readonly near: net.Socket;
   readonly far: net.Socket;
-  /** The far end stays open after the near one closed. */
+  /** Whether the far socket stays open after the near one has closed. */
   lingers: boolean;
 }
 
@@ -186,7 +186,7 @@ class TcpProxy {
     return { kiosk, host: HOST, port: this.port };
   }
 
-  /** Both ends see their sockets close, as when a process is killed. */
+  /** Closes the sockets of both ends, as when a process is killed. */
   cut(): void {
     for (const { near, far } of this.pairs) {
       near.destroy();
@@ -194,7 +194,7 @@ class TcpProxy {
     }
   }
 
-  /** Only the dialling end sees its socket close. */
+  /** Closes only the socket of the end that dialled. */
   cutNear(): void {
     for (const pair of this.pairs) {
       pair.lingers = true;
@@ -202,7 +202,7 @@ class TcpProxy {
     }
   }
 
-  /** Like an unplugged cable: nothing passes, sockets stay open, and new calls fail until `release`. */
+  /** Simulates an unplugged cable until `release`: no data passes, the sockets stay open, and new connections fail. */
   hold(): void {
     this.held = true;
     for (const { near, far } of this.pairs) {

@@ -51,12 +51,12 @@ describe('links', () => {
     const pairs = await Promise.all(
       Array.from({ length: 24 }, async () => [await network.mesh(1, bundles[0]), await network.mesh(2, bundles[1])] as const),
     );
-    // The higher id waits before it dials. Over the pairs, the lower one's call comes before, during and after the other.
+    // The kiosk with the higher id waits before it dials. The other's delay varies, so that it dials before, during or after that.
     await Promise.all(
       pairs.map(async ([one, two], index) => {
         // At most six pairs dial at once. On a busy machine, more handshakes would all run into their timeout.
         await pairs[index - 6]?.[0].linked('+2');
-        // Two addresses each way, so up to four calls cross.
+        // Each kiosk knows two addresses of the other, so up to four connections are opened at once.
         const ways = async (kiosk: number, node: TestMesh) => [at(kiosk, node), (await network.proxy(node.mesh.port)).at(kiosk)];
         const [toOne, toTwo] = [await ways(1, one), await ways(2, two)];
         two.mesh.setPeers(toOne);

@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterEach(() => network.closeAll());
 
-/** A socket.io client with a kiosk's certificate that sends anything. */
+/** Connects a raw socket.io client with a kiosk's certificate, so that a test can send arbitrary messages. */
 function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
   const settings = {
     transports: ['websocket'],
@@ -31,12 +31,12 @@ function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
   };
   const socket = io(`https://127.0.0.1:${node.mesh.port}`, { ...settings, ...files });
   network.onCleanup(() => socket.disconnect());
-  // As the lower id does.
+  // Choose this connection as the link, as the kiosk with the lower id does.
   socket.emit(CHOSEN_EVENT);
   return socket;
 }
 
-/** A socket.io server with a kiosk's certificate that does anything with its links. */
+/** Starts a raw socket.io server with a kiosk's certificate, and returns its port. `behave` handles each connection. */
 async function rogueServer(files: TlsFiles, behave: (socket: ServerSocket) => void): Promise<number> {
   const secure = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
   const server = new Server(secure, { transports: ['websocket'], serveClient: false });

@@ -36,7 +36,7 @@ async function auditOne(given: string, site: typeof SITE | null) {
   return (await audit([await source(given)], site))[0]!;
 }
 
-/** Returns the history with one changed entry. `rehash` also computes all later hashes again, as somebody with the program could. */
+/** Returns the history with one changed entry. With `rehash`, all later hashes are recomputed, as a forger could do. */
 function forge(change: (entry: AppliedEntry) => AppliedEntry, slot: number, rehash: boolean): AppliedEntry[] {
   let hash = FIRST_HASH;
   return entries.map((original) => {

@@ -79,7 +79,7 @@ describe('a backup', () => {
     const store = await Store.open({ folder: restored, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
     const { snapshot, promised, records } = store.takeState();
     await store.close();
-    // If the restore was killed half-way, this kiosk must not found a new site with others that have empty folders.
+    // If the restore was killed half-way, this kiosk must not bootstrap a new site together with kiosks that have empty folders.
     expect(store.rejoins).toBe(true);
     expect(promised).toEqual(ZERO_BALLOT);
     expect(records).toMatchObject([{ t: 'promise', ballot: { round: 42, kiosk: 1, incarnation: store.incarnation } }]);

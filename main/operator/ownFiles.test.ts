@@ -9,7 +9,7 @@ import { gatherProvisioning, installProvisioning } from '../site/provisioning';
 import { Store } from '../storage';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 
-/** What the operator's programs do to the folders that they are pointed at. */
+/** Tests that the operator's programs don't damage the folders that they are given. */
 
 let root: string;
 const at = (name: string) => path.join(root, name);

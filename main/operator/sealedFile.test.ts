@@ -95,7 +95,7 @@ describe('an encrypted backup', () => {
     async function* all(): AsyncGenerator<AppliedEntry> {
       yield* entries;
     }
-    // Left by an earlier attempt, with other permissions.
+    // An earlier attempt has left a file with other permissions.
     await writeFile(`${file}.new`, 'x', { mode: 0o666 });
     expect(await writeExport(file, { site: 'one', uid: UID, kiosk: 1, version: '0.1.0', at: 1 }, all(), null, CODE)).toMatchObject({
       ok: true,

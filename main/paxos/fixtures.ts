@@ -1,4 +1,4 @@
-/** Values for the tests of this folder. Their application sells something, and can cancel a sale. */
+/** Values for the tests of this folder. The test application has two commands, `buy` and `cancel`. */
 import type { Ballot } from '../../shared/ballot';
 import type { Command, Member, Value } from './values';
 

@@ -186,7 +186,7 @@ describe('the log', () => {
 
   it('keeps an entry far above a snapshot without visiting the empty slots between', () => {
     const log = new Log();
-    /** Visiting each slot would exceed the test's timeout by a minute. */
+    /** Visiting every slot up to this one would take longer than the test's timeout. */
     const far = 1_000_000_000;
     for (const slot of [far, far + 2]) log.put(slot, ballot(1), NO_OP);
     log.install({ slot: far - 1, memberships: [] });

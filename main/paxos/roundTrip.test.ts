@@ -4,12 +4,12 @@ import { RoundTrip } from './roundTrip';
 /** A silence longer than this is a gap. */
 const GAP_MS = 450;
 
-/** Answers to rounds that began at these times, all at `now`. */
+/** Records responses at `now` to the rounds that began at the given times. */
 function together(trip: RoundTrip, now: number, ...began: readonly number[]): void {
   for (const at of began) trip.onResponse(now, at, 0, GAP_MS);
 }
 
-/** A round each 75 ms from one time to another, each answered after `ms`. */
+/** Records a round every 75 ms over a period, each answered after `ms`. */
 function steady(trip: RoundTrip, from: number, to: number, ms: number): void {
   for (let at = from; at < to; at += 75) trip.onResponse(at + ms, at, 0, Math.max(GAP_MS, 2 * trip.timeoutMs));
 }

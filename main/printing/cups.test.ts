@@ -64,7 +64,7 @@ describe('a real CUPS', () => {
   it('refuses a job for an unknown printer, with a reason', async () => {
     expect(await spooler.submit({ name: 'x', printer: 'gone', paper: 'a4', document: PDF })).toEqual({
       kind: 'refused',
-      // A message of CUPS. The fallback, a status code, has no spaces.
+      // This is a message from CUPS, and not the fallback, which is a status code without spaces.
       detail: expect.stringContaining(' '),
     });
   });

@@ -56,7 +56,7 @@ it('each request has its own connection and is sent as a whole, so that a stoppe
 });
 
 it('refuses a response whose length field points backwards', async () => {
-  // A text attribute named "a", with a length of -6: that leads back to its own start.
+  // A text attribute named "a" has the length -6, which would lead a parser back to the start of the attribute.
   const body = Buffer.from('02000000000000010141000161fffa03', 'hex');
   const head = Buffer.from(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n`);
   server.on('connection', (socket) => socket.once('data', () => socket.end(Buffer.concat([head, body]))));
@@ -74,7 +74,7 @@ it('times out if the spooler switches protocols, which ends the request without 
   expect(await printers).toBeNull();
 });
 
-/** More than a socket buffers: once this is written, the kiosk has begun to read. */
+/** This is more than a socket buffers, so once it is written, the kiosk must have begun to read. */
 const MUCH = 'X'.repeat(1_000_000);
 
 describe.each(['says nothing', 'answers too slowly'])('a spooler that %s runs into the timeout', (fault) => {

@@ -56,7 +56,7 @@ const SALE: SaleView = {
   ],
 };
 
-/** The visible text of a picture, with all spaces alike: Intl uses several kinds. */
+/** Returns the visible text of a picture. Intl uses several kinds of spaces, which all become plain ones. */
 function wordsOf(svg: string): string[] {
   return [...svg.matchAll(/<text [^>]*>([^<]*)</g)].map(([, content]) =>
     content!.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code))).replace(/\s/g, ' '),

@@ -171,7 +171,7 @@ describe('a search', () => {
     apply(tickets, { op: 'shift', requestId: 's1', ...ANN, action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
     apply(tickets, { op: 'buy', requestId: 'r3', kiosk: 1, clerk: 'ann', issued: 0, at: 5, items, payment: { kind: 'card' }, shift: 1 });
-    // The same by ticket number, which is a search through all sales.
+    // A ticket number must give the same results, although it is found by scanning all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
       const count = async (rest: object) =>
         (await searchSales({ ...(text === '' ? {} : { text }), limit: 9, ...rest }, searchDeps(tickets))).sales.length;

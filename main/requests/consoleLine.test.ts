@@ -55,7 +55,7 @@ describe('a console line', () => {
       text: expect.stringMatching(/^buy: bad_request: .*\(x\)$/),
     });
     expect(await runLine(never, '', 'USD')).toEqual({ text: '', ok: true });
-    // The console would show the status once, as if nothing changed.
+    // The console can't update its output, so it would show a single status as if nothing ever changed.
     expect(await runLine(never, 'status --watch', 'USD')).toMatchObject({ ok: false, text: expect.stringContaining('Kiosks screen') });
   });
 
@@ -68,7 +68,7 @@ describe('a console line', () => {
     expect(newest.at(-1)).toBe('(the newest 10000 slots; for earlier ones: show --from 1)');
     expect((await linesOf('show --from 1')).at(-1)).toBe('(more: show --from 10001)');
     expect((await linesOf('show --from 24000')).at(-1)).toMatch(/^25000 /);
-    // Nothing is reported as left out if it was not asked for or never was on this kiosk.
+    // Entries that were not requested, or that this kiosk never had, are not reported as omitted.
     expect((await linesOf('show --last 3')).slice(1)).toEqual([24_998, 24_999, 25_000].map((slot) => expect.stringMatching(`^${slot} `)));
     expect((await linesOf('show --from 5 --last 2')).slice(1)).toHaveLength(2);
     expect((await linesOf('show', APPLIED, 20_000)).at(-1)).toMatch(/^25000 /);

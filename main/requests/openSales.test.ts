@@ -7,7 +7,7 @@ afterEach(() => vi.useRealTimers());
 const TICKET = { event: 'match', number: 1 };
 const ITEMS = [{ event: 'match', tickets: [1], confirmed: [false], states: ['good'] }];
 
-/** Kiosk 1, whose log has the unprinted sale 'own', and 'other' of kiosk 2. */
+/** Returns kiosk 1 with a log of two unprinted sales: 'own', which it made, and 'other', which kiosk 2 made. */
 function openKiosk() {
   const view = {
     kiosk: { id: 1 },

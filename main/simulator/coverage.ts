@@ -15,7 +15,7 @@ export interface Coverage {
   /** Branches that ran, of all branches (V8's blocks). */
   readonly run: number;
   readonly of: number;
-  /** Functions that never ran. */
+  /** The names of the functions that never ran. */
   readonly idle: readonly string[];
 }
 

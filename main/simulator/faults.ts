@@ -20,11 +20,11 @@ export interface Faults {
   readonly cutRate: number;
   readonly pauseRate: number;
   readonly changeRate: number;
-  /** Clocks jump ahead. */
+  /** The rate at which clocks jump ahead. */
   readonly jumpRate: number;
-  /** Kiosks lose their data and are readmitted. */
+  /** The rate at which kiosks lose their data and are readmitted. */
   readonly wipeRate: number;
-  /** The next write fails, and the kiosk ends. */
+  /** The rate of disk failures, each of which stops its kiosk. */
   readonly diskRate: number;
   /** Chance of a request that is not a sale. */
   readonly otherRequestChance: number;

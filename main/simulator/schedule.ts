@@ -4,7 +4,7 @@ interface Task {
   readonly run: () => void;
 }
 
-/** Tasks by simulated time in ms, as a binary heap. Tasks of equal time run in the order they were added. */
+/** A priority queue of tasks, ordered by simulated time in ms. Tasks with the same time run in the order in which they were added. */
 export class Schedule {
   now = 0;
   private readonly heap: Task[] = [];

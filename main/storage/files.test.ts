@@ -62,7 +62,7 @@ it('leaves the old file and nothing else after a failure', async () => {
   expect(await readFile(file, 'utf8')).toBe('old');
 });
 
-/** What any module may import from `fs`. None of it can put bytes into a file. */
+/** The functions that any module may import from `fs`. None of them writes to a file. */
 const HARMLESS = /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|read.*|realpath|rm)(Sync)?)$/;
 /** The modules that do something other than write a whole file, and what they need for it. */
 const EXCEPTIONS = {

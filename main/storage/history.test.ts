@@ -73,12 +73,12 @@ describe('an archive that is ahead of the journal after a crash', () => {
     await close();
     const learned = (slot: number) => ({ t: 'learn', slot, ballot: BALLOT, value: { kind: 'no-op' } });
     const again = await reopen();
-    // The journal itself knows of slots 1 and 2.
+    // The journal already records slots 1 and 2 as chosen.
     const first = [accept(1), accept(2), accept(3), learned(3)];
     expect(again.takeState().records).toEqual(first);
     const overruled = { ...accept(4), ballot: { ...BALLOT, round: 6 }, value: { kind: 'version', version: 2 }, chosen: 3 } as JournalRecord;
     await again.append([overruled]);
-    // Slots 5 and 6 were chosen by others before the slow disk had them.
+    // The other kiosks chose slots 5 and 6 before this kiosk's slow journal had them.
     await again.archive.append(entries(4, 6));
     await close();
     const known = [...first, overruled, learned(4), learned(5), learned(6)];

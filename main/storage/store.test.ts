@@ -151,7 +151,7 @@ describe('the journal', () => {
 describe('a damaged journal (S13)', () => {
   const groups = [[accept(1)], [accept(2), accept(3)], [{ t: 'promise' as const, ballot: ballot(9) }, accept(10), accept(11, 'Zoë')]];
 
-  /** Some 300 records, alone and in groups of up to six. */
+  /** Returns 300 records, in groups of one to six. */
   function longGroups(): JournalRecord[][] {
     const records: JournalRecord[] = Array.from({ length: 300 }, (_, index) => {
       const slot = index + 1;
@@ -223,7 +223,7 @@ describe('a damaged journal (S13)', () => {
         payloads: whole,
       });
     }
-    // Everything read from a shorter file was written.
+    // However short the file is, the records read from it are a prefix of those that were written.
     for (let length = lastGroup - 1; length > 0; length -= 7) {
       const { payloads } = scan(bytes.subarray(0, length));
       expect(payloads).toEqual(intact.slice(0, payloads.length));
@@ -415,7 +415,7 @@ describe('a data folder', () => {
     await rename(copy, moved);
     options = { ...options, folder: moved };
     expect((await reopen()).records).toEqual(records);
-    // A move to another disk: copied, and deleted here.
+    // Moving the folder to another disk copies it and deletes the original.
     const disk = path.join(root, 'disk');
     await cp(moved, disk, { recursive: true });
     await rm(moved, { recursive: true });

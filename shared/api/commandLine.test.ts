@@ -4,14 +4,14 @@ import { changesState } from '../commands/index';
 import { HELP_TEXT, parseLine } from './commandLine';
 import { requestSchema } from './requests';
 
-/** The request that a line stands for. */
+/** Parses a valid line, and returns its request. */
 function request(line: string): unknown {
   const parsed = parseLine(line, 'USD');
   if (parsed?.ok !== true) throw new Error(`${line}: ${parsed?.message ?? 'empty'}`);
   return parsed.request;
 }
 
-/** What is said to a line that is wrong. */
+/** Parses an invalid line, and returns the error message. */
 function refusal(line: string): string {
   const parsed = parseLine(line, 'USD');
   if (parsed === null || parsed.ok) throw new Error(`${line} is taken as ${JSON.stringify(parsed)}`);

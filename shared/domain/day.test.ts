@@ -41,7 +41,7 @@ describe('a date and time field', () => {
     expect(isoAtSite('2026-11-28T19:00', ZONE)).toBe('2026-11-28T19:00:00-08:00');
     expect(isoAtSite('2026-07-01T19:00', ZONE)).toBe('2026-07-01T19:00:00-07:00');
     expect(isoAtSite('2026-07-01T19:00', 'Asia/Kolkata')).toBe('2026-07-01T19:00:00+05:30');
-    // Skipped by the clocks: an hour later than it says.
+    // This time does not exist, because the clocks skip it. It is read as one hour later.
     expect(at(isoAtSite('2026-03-08T02:30', ZONE))).toBe(at('2026-03-08T03:30:00-07:00'));
     expect(isoAtSite('2026-07-01T19:00', 'UTC')).toBe('2026-07-01T19:00:00+00:00');
   });

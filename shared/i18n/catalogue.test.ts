@@ -139,7 +139,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
 
   it('are translated if they have words', () => {
     const same = [...texts].filter(([key, text]) => typeof text === 'string' && text === english.get(key) && /[a-z]{4,}/.test(text));
-    // Names of languages, of the system, and words that are the same in both.
+    // Skip the locale, the name of the system theme, and words that are the same in both languages.
     const allowed = /^(locale|theme\.system|.*\.(kiosk|tickets?|status)$)/;
     expect(same.map(([key]) => key).filter((key) => !allowed.test(key))).toEqual([]);
   });
@@ -187,7 +187,7 @@ describe('components', () => {
   it.each(files)('%s has no refusals of its own, which would lack a code', (name) => {
     const source = readFileSync(path.join(folder, name), 'utf8');
     if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
-    // A page's own notice has its code beside it.
+    // A notice that the page creates itself has its message code next to it.
     if (!name.endsWith('/Notice.tsx') && /role=(?:"alert"|\{[^}]*'alert')/.test(source)) expect(source).toMatch(/<Error(Text|Code) /);
   });
 
@@ -197,7 +197,7 @@ describe('components', () => {
 });
 
 describe('main', () => {
-  /** Folders whose refusals and errors come to the window. Texts of command lines and of the start are the operator's, and English. */
+  /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
   const folders = [
     'tickets',
     'kiosk',
@@ -212,7 +212,7 @@ describe('main', () => {
     'window/setup',
     'signing',
   ].map((folder) => path.resolve(import.meta.dirname, '../../main', folder));
-  /** What never reaches a window: told to the operator at the start, to whoever builds, or to a client by its own parser. */
+  /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
   const elsewhere =
     /^(index|headless|arguments|installation|failStop|media|kioskMode|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
   const files = folders.flatMap((folder) =>

@@ -7,13 +7,13 @@ declare module 'vitest' {
   }
 }
 
-/** Skips a test that can't be had here; with CI=true that counts as a failure. */
+/** Skips a test that can't run on this machine. With CI=true, that counts as a failure. */
 export function skipBecause(context: TestContext, reason: string): never {
   context.task.meta.skipReason = reason;
   return context.skip(reason);
 }
 
-/** Skips every test of a group that can't be had here, before anything else of it; null for none. */
+/** Skips all tests of the current group, before their other hooks run. It does nothing if the reason is null. */
 export function skipAllBecause(reason: string | null): void {
   beforeEach((context) => {
     if (reason !== null) skipBecause(context, reason);

@@ -53,7 +53,7 @@ export class ProgramClient {
   }
 }
 
-/** The responses on standard output. Every line has to be one. */
+/** Parses standard output, which must have one JSON response per line. */
 export function parseResponses({ stdout }: { readonly stdout: string }): LinedResponse[] {
   return stdout
     .split('\n')

@@ -47,7 +47,7 @@ afterEach(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-/** Another kiosk, as far as the doctor sees it. @param date the time of its clock */
+/** Starts a server that looks like a kiosk to the doctor. It uses the certificate of kiosk `as`, and reports `date` as its time. */
 async function peer(kiosk: number, as = kiosk, date: string | null = null): Promise<void> {
   const bundle = await loadBundle(folder, as);
   if (!bundle.ok) throw new Error(bundle.message);
@@ -190,7 +190,7 @@ describe('the doctor', () => {
     const hosts = (...names: readonly string[]) => {
       site = { ...site, kiosks: site.kiosks.map((one, at) => ({ ...one, host: names[at]! })) };
     };
-    // The whole examination would connect to the other kiosks' addresses, which are outside this machine.
+    // Check only the address, because a full examination would connect to addresses outside this machine.
     const ownAddress = () => checkAddress(site, site.kiosks[0]!);
     expect(await find('address')).toMatchObject({ state: 'good' });
     const own = Object.values(os.networkInterfaces())

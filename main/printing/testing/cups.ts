@@ -20,14 +20,14 @@ const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbari
  */
 export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
 
-/** Why printing can't be tested on this machine; null if it can. */
+/** Returns the reason why printing can't be tested on this machine, or null if it can. */
 export function missingTools(): string | null {
   if (process.platform !== 'linux') return 'a private CUPS is only set up on Linux';
   const missing = TOOLS.filter((file) => !existsSync(file));
   return missing.length === 0 ? null : `not installed here: ${missing.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
 }
 
-/** A private CUPS with two printers. They write their pages to a folder and do what a mode file says. */
+/** A CUPS server for tests, with two printers. They write their pages to a folder, and fail as `mode` tells them to. */
 export class PrivateCups {
   private child: ChildProcess | null = null;
 
@@ -57,7 +57,7 @@ export class PrivateCups {
     }
   }
 
-  /** Like a power cut. A page that is being printed is cut off. */
+  /** Kills the daemon, as in a power cut. A page that is being printed is cut off. */
   async kill(): Promise<void> {
     const child = this.child!;
     if (child.exitCode === null && child.signalCode === null) {
@@ -65,14 +65,14 @@ export class PrivateCups {
       child.kill('SIGKILL');
       await ended;
     }
-    // Backends survive their daemon.
+    // The backend processes outlive the daemon, so they must be killed separately.
     for (const name of await readdir('/proc')) {
       const command = /^\d+$/.test(name) ? await readFile(`/proc/${name}/cmdline`, 'utf8').catch(() => '') : '';
       if (command.includes(path.join(this.folder, 'bin', 'backend'))) process.kill(Number(name), 'SIGKILL');
     }
   }
 
-  /** Deletes all its jobs, while it is not running. */
+  /** Deletes all jobs. Call it only while the daemon is not running. */
   async forget(): Promise<void> {
     for (const name of ['spool', 'cache']) {
       await rm(path.join(this.folder, name), { recursive: true, force: true });

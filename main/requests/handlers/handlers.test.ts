@@ -10,7 +10,7 @@ function stranded(fetching: { readonly have: number; readonly of: number } | nul
   const recovered: unknown[] = [];
   const events = [
     { id: 'match', remaining: 9 },
-    // All that is left is held for somebody.
+    // All remaining tickets are on hold.
     { id: 'cup', remaining: 0, holds: [{ n: 9 }], downward: true },
     { id: 'over', remaining: 0 },
   ];

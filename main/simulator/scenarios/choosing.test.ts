@@ -35,7 +35,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
     site.isolate(4);
     const stranded = site.buy(1, 1);
     site.run(3_000);
-    // 1 and 2 were a majority of three. They are none of five.
+    // Kiosks 1 and 2 were a majority of the old three members, but are not a majority of the new five.
     expect(stranded.result).toBeNull();
     site.heal();
     awaitResult(site, added);

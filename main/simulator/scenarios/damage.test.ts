@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
 import { addKiosks, awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
-/** Returns the leader and one follower. Only the leader hears a follower's votes. */
+/** Returns the leader and one follower. The distinction matters because only the leader receives a follower's votes. */
 function findRoles(site: Site) {
   const leader = site.awaitLeader();
   return { leader, follower: leader === 2 ? 1 : 2 };
@@ -107,7 +107,7 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
         awaitConvergence(site);
       }
       for (const kiosk of [1, 2, 4]) site.crash(kiosk);
-      // Only this kiosk has accepted it. Recovery may call it chosen.
+      // Only this kiosk has accepted the sale. A recovery is allowed to treat it as chosen.
       const open = site.buy(3, 1);
       site.run(3_000);
       expect(open.result).toBeNull();

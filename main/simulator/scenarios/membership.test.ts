@@ -49,7 +49,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.start(2);
     const stranded = site.buy(3, 1);
     site.run(5_000);
-    // 2 and 3 are two of three kiosks, but only one of three votes.
+    // Kiosks 2 and 3 are running, but they are no majority, because kiosk 2 has lost its vote.
     expect(stranded.result).toBeNull();
     expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
     site.start(1);

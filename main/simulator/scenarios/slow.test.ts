@@ -18,7 +18,7 @@ describe.each(NETWORKS)('over links with $name', ({ delayMin, delayMax }) => {
     const site = new Site({ seed, initialMembers: 3, faults: { ...CALM, delayMin, delayMax } });
     site.awaitLeader(10 * trip + 2_000);
     for (const kiosk of [1, 2, 3]) expect(awaitResult(site, site.buy(kiosk), 4 * trip + 500)).toMatchObject({ ok: true });
-    // Two may have campaigned at the same time. From now on nobody does.
+    // Two kiosks may have campaigned at the same time. From now on, none may campaign.
     site.run(5 * trip);
     const leader = site.awaitLeader(10 * trip);
     const { ballot } = site.view(leader);

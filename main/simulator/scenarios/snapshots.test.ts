@@ -79,7 +79,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     for (const kiosk of [4, 5]) site.crash(kiosk);
     site.run(100);
     for (let sale = 0; sale < 40; sale += 1) awaitResult(site, site.buy(1, 1));
-    // Kiosks 4 and 5 join by snapshot. The history follows while they reach a kiosk that has it.
+    // Kiosks 4 and 5 join by installing a snapshot. They fetch the earlier history later, from a kiosk that has it.
     for (const kiosk of [4, 5]) site.start(kiosk);
     addKiosks(site, 1, [4, 5]);
     for (const kiosk of [1, 2]) {
