@@ -188,7 +188,8 @@ describe('components', () => {
     const source = readFileSync(path.join(folder, name), 'utf8');
     if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
     // A notice that the page creates itself has its message code next to it.
-    if (!name.endsWith('/Notice.tsx') && /role=(?:"alert"|\{[^}]*'alert')/.test(source)) expect(source).toMatch(/<Error(Text|Code) /);
+    const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
+    if (hasAlert && !/\/(Notice|StatusLine)\.tsx$/.test(name)) expect(source).toMatch(/<Error(Text|Code) /);
   });
 
   it.each(files)('%s has no texts of its own', (name) => {
