@@ -189,7 +189,7 @@ describe('components', () => {
     if (!name.endsWith('/errors.tsx')) expect(source).not.toMatch(/messages\.errorCode\(/);
     // A notice that the page creates itself has its message code next to it.
     const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
-    if (hasAlert && !/\/(Notice|StatusLine)\.tsx$/.test(name)) expect(source).toMatch(/<Error(Text|Code) /);
+    if (hasAlert && !/\/(Notice|layout)\.tsx$/.test(name)) expect(source).toMatch(/<Error(Text|Code) /);
   });
 
   it.each(files)('%s has no texts of its own', (name) => {
