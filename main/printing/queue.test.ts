@@ -12,6 +12,7 @@ import type { PrintRequest } from '../../shared/commands/print';
 import { expectMode } from '../../shared/testing/platform';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { CupsSpooler } from './cups';
+import type { QueueDeps } from './deps';
 import { PrintQueue } from './queue';
 import { Records } from './records';
 import type { Spooler, Submitted } from './spooler';
@@ -24,7 +25,7 @@ const missing = missingTools();
 const load = (folder: string) => new Records(path.join(folder, 'printing'), () => undefined).load();
 
 /** A minimal PDF page with this text. */
-function pdfOf(words: string): Uint8Array {
+function makePdf(words: string): Uint8Array {
   const content = `BT /F1 12 Tf 10 100 Td (${words}) Tj ET`;
   const objects = [
     '<</Type/Catalog/Pages 2 0 R>>',
@@ -38,13 +39,13 @@ function pdfOf(words: string): Uint8Array {
   );
 }
 
-/** The log, as far as printing needs it: claims and confirmations of one sale. */
-class Log {
+/** Plays the replicated log for the print queue. It holds one sale, and applies claims and confirmations to it. */
+class FakeLog {
   sale: SaleView;
   /** Refusals to answer with first, in order. */
   readonly refusals: ('no_majority' | 'timeout')[] = [];
   readonly asked: (PrintRequest | ConfirmRequest)[] = [];
-  /** What another kiosk does just before the next request. */
+  /** Runs just before the next request, to simulate what another kiosk does. */
   before: (() => void) | null = null;
   private readonly answers = new Map<string, Response>();
 
@@ -93,7 +94,7 @@ class Log {
     return request.op === 'print' ? this.answers.get(base.requestId)! : { ok: true, op: 'confirm', ...base };
   };
 
-  /** A claim by another kiosk. */
+  /** Claims a ticket, and returns the number of its earlier claims. */
   claim(number: number): number {
     const before = this.item.printed[number - 1]!;
     this.change({ printed: this.item.printed.map((claims, index) => (index === number - 1 ? claims + 1 : claims)) });
@@ -166,7 +167,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
     const count = <T extends object>(job: T) => new Proxy(job, { get: (...args) => ++reads && Reflect.get(...args) });
     const jobs = Array.from({ length: backlog }, (_, index) => ({ ...queuedJob(1), sale: `${index}.2`, state: 'unknown' as const }));
     const printers = vi.fn(async () => []);
-    const { sale } = new Log(1);
+    const { sale } = new FakeLog(1);
     const queue = new PrintQueue({
       saved: { records: { add: async () => {}, save: async () => {} }, jobs: jobs.map(count), choice: null },
       spooler: { printers, find: async () => null },
@@ -191,42 +192,66 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
   expect(await measure(900)).toEqual(await measure(300));
 });
 
+let folder: string;
+let log: FakeLog;
+let queue: PrintQueue;
+beforeEach(async () => {
+  folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
+});
+afterEach(async () => {
+  await queue?.end();
+  await rm(folder, { recursive: true });
+});
+
+/** Opens the queue in this test's folder, as a kiosk does when it starts. */
+async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<QueueDeps>): Promise<void> {
+  queue = new PrintQueue({
+    kiosk: 1,
+    saved: await load(folder),
+    ticketFolder: path.join(folder, 'tickets'),
+    sale: (id) => (id === log.sale.sale ? log.sale : null),
+    isOffline: () => false,
+    isBeingCancelled: () => false,
+    execute: log.execute,
+    log: () => undefined,
+    ...deps,
+  });
+}
+
+/** Orders these tickets of the sale, or by default all of them. */
+function add(printer: string | null = 'front', numbers?: readonly number[]) {
+  const tickets = numbers?.map((number) => ({ event: 'match', number }));
+  return queue.add({ sale: log.sale, clerk: 'ann', tickets, printer, paper: 'ticket' });
+}
+
+const jobs = () => queue.view().jobs;
+const states = () => jobs().map(({ state }) => state);
+const waitForStates = (...wanted: PrintJobView['state'][]) => vi.waitFor(() => expect(states()).toEqual(wanted), WAIT);
+const describeTickets = ({ tickets }: PrintJobView) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
+
 describe('the print queue of a kiosk that is cut off', () => {
-  let folder: string;
-  let log: Log;
-  let ledger: Log;
-  let queue: PrintQueue;
+  let ledger: FakeLog;
   let offline: boolean;
   /** The network is cut during the first request of this kind. */
   let cutAt: string | null;
   let canRender: boolean;
-  const add = ({ sale }: Log) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
-  const printed = (of: Log) => vi.waitFor(() => expect(of.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
+  const add = ({ sale }: FakeLog) => queue.add({ sale, clerk: 'ann', printer: null, paper: 'ticket' });
+  const printed = (of: FakeLog) => vi.waitFor(() => expect(of.item).toMatchObject({ printed: [1], confirmed: [true] }), WAIT);
   beforeEach(async () => {
-    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
-    [log, ledger, offline, cutAt, canRender] = [new Log(1), new Log(1), false, null, true];
+    [log, ledger, offline, cutAt, canRender] = [new FakeLog(1), new FakeLog(1), false, null, true];
     ledger.sale = { ...ledger.sale, sale: '5.1001', unreported: true };
     const holder = (sale: string) => (sale === ledger.sale.sale ? ledger : log);
-    queue = new PrintQueue({
-      kiosk: 1,
-      saved: await load(folder),
-      ticketFolder: path.join(folder, 'tickets'),
+    await openQueue({
       spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
       sale: (id) => holder(id).sale,
       isOffline: () => offline,
-      isBeingCancelled: () => false,
       execute: (request) => {
         offline ||= request.op === cutAt;
         if (offline && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');
         return holder(request.sale).execute(request);
       },
-      render: async (_, sale) => (canRender || sale.unreported ? pdfOf('ticket') : Promise.reject(new Error('no page'))),
-      log: () => undefined,
+      render: async (_, sale) => (canRender || sale.unreported ? makePdf('ticket') : Promise.reject(new Error('no page'))),
     });
-  });
-  afterEach(async () => {
-    await queue.end();
-    await rm(folder, { recursive: true });
   });
 
   /** Prints a sale from the reserve without a request to the log. Then the network returns. */
@@ -286,87 +311,55 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     },
     cancel: async () => undefined,
   };
-  let folder: string;
-  let log: Log;
-  let queue: PrintQueue;
-  const open = async () => {
-    queue = new PrintQueue({
-      kiosk: 1,
-      saved: await load(folder),
-      ticketFolder: path.join(folder, 'tickets'),
-      spooler,
-      sale: () => log.sale,
-      isOffline: () => false,
-      isBeingCancelled: () => false,
-      execute: log.execute,
-      render: async (job) => new TextEncoder().encode(job.tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join()),
-      log: () => undefined,
-    });
-  };
-  const jobs = () => queue.view().jobs;
-  const reach = (...wanted: PrintJobView['state'][]) => vi.waitFor(() => expect(jobs().map(({ state }) => state)).toEqual(wanted), WAIT);
+  const open = () => openQueue({ spooler, render: async (job) => new TextEncoder().encode(describeTickets(job)) });
   beforeEach(async () => {
-    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
-    log = new Log(2);
+    log = new FakeLog(2);
     sent.length = 0;
     taken = { kind: 'taken' };
     hangs = false;
     state = 'untold';
     await open();
   });
-  afterEach(async () => {
-    await queue.end();
-    await rm(folder, { recursive: true });
-  });
 
   it('prints a ticket once, however often the order names it', async () => {
-    const ticket = { event: log.item.event, number: log.item.tickets[0]! };
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket', tickets: [ticket, ticket, ticket] });
-    await reach('unknown');
+    await add('front', [1, 1, 1]);
+    await waitForStates('unknown');
     expect(log.item.printed).toEqual([1, 0]);
   });
 
   it('asks the clerk about each page, also after a restart, and never assumes that it was printed', async () => {
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
-    await reach('unknown', 'unknown');
+    await add();
+    await waitForStates('unknown', 'unknown');
     expect(jobs().map(({ reason }) => reason)).toEqual(['not_told', 'not_told']);
     expect(log.item).toMatchObject({ printed: [1, 1], confirmed: [false, false] });
     await queue.end();
     await open();
-    await reach('unknown', 'unknown');
+    await waitForStates('unknown', 'unknown');
     await queue.decide(jobs().find(({ tickets }) => tickets[0]!.number === 1)!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, false]), WAIT);
     // The other page did not come out.
     await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'copy');
     await vi.waitFor(() => expect(sent).toHaveLength(3), WAIT);
     expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1']);
-    await vi.waitFor(
-      () =>
-        expect(
-          jobs()
-            .map(({ state }) => state)
-            .sort(),
-        ).toEqual(['done', 'unknown']),
-      WAIT,
-    );
+    await vi.waitFor(() => expect(states().sort()).toEqual(['done', 'unknown']), WAIT);
     await queue.decide(jobs().find(({ state }) => state === 'unknown')!.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true]), WAIT);
   });
 
   it("keeps the order of a sale's pages after a restart", async () => {
     hangs = true;
-    log = new Log(12);
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
+    log = new FakeLog(12);
+    await add();
     await queue.end();
     await open();
     expect(jobs().flatMap(({ tickets }) => tickets.map(({ number }) => number))).toEqual(log.item.tickets);
   });
 
   it('does not ask a hanging system again in the same round, so that timeouts do not add up', async () => {
-    await queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 1 }], printer: 'front', paper: 'ticket' });
-    await reach('unknown');
+    await add('front', [1]);
+    await waitForStates('unknown');
     hangs = true;
-    await queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 2 }], printer: 'front', paper: 'ticket' });
+    await add('front', [2]);
     await vi.waitFor(() => expect(queue.view().printers[0]?.state).toBe('unreachable'), WAIT);
     looked = 0;
     queue.wake();
@@ -376,25 +369,24 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await open();
     await vi.waitFor(() => expect(queue.view().choice.printer).toBe('front'), WAIT);
     await queue.decide(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
-    await reach('unknown', 'unknown');
+    await waitForStates('unknown', 'unknown');
     expect(sent).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it.each(['stopped', 'none'] as const)('claims nothing for a printer in state %s, however often it checks', async (found) => {
     state = found;
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
+    await add();
     const before = asked;
     await vi.waitFor(() => expect(asked).toBeGreaterThan(before + 2), WAIT);
     expect([log.asked, jobs().map((job) => job.state)]).toEqual([[], ['queued', 'queued']]);
   });
 
   it('of two simultaneous orders for one ticket, the second hears that it is already being printed', async () => {
-    const order = () =>
-      queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 1 }], printer: 'front', paper: 'ticket' });
+    const order = () => add('front', [1]);
     const [first, second] = await Promise.allSettled([order(), order()]);
     expect(first.status).toBe('fulfilled');
     expect(second).toMatchObject({ status: 'rejected', reason: { message: expect.stringMatching(/already being printed/) as string } });
-    await reach('unknown');
+    await waitForStates('unknown');
     expect(sent).toEqual(['ticket 1 copy 0']);
     // Once it was printed or failed, it may be ordered again.
     await order();
@@ -405,20 +397,20 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     taken = { kind: 'refused', detail: 'no' };
     const what = kind === 'receipt' ? { receipt: true } : { tickets: [{ event: 'match', number: 1 }] };
     const [id = ''] = await queue.add({ sale: log.sale, clerk: 'ann', ...what, printer: 'front', paper: 'ticket' });
-    await reach('failed');
+    await waitForStates('failed');
     taken = { kind: 'taken' };
     sent.length = 0;
     await queue.choose({ printer: 'front', paper: 'ticket' });
     await Promise.all([queue.decide(id, 'copy'), queue.decide(id, 'copy')]);
-    await reach('unknown');
+    await waitForStates('unknown');
     expect(sent).toHaveLength(1);
     expect(kind === 'receipt' ? jobs()[0]!.copy : jobs()[0]!.tickets[0]!.copy).toBe(0);
   });
 
   it('two simultaneous answers, about a job or the printer, are both saved', async () => {
     await Promise.all([queue.choose({ printer: 'front', paper: 'a4' }), queue.choose({ printer: 'front', paper: 'ticket' })]);
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
-    await reach('unknown', 'unknown');
+    await add();
+    await waitForStates('unknown', 'unknown');
     const [{ id }] = jobs() as [PrintJobView];
     await Promise.all([queue.decide(id, 'printed'), queue.decide(id, 'printed')]);
     await queue.end();
@@ -435,9 +427,9 @@ describe('the print queue on a system that reports nothing about its jobs', () =
         queue.decide(gone, 'drop').then(resolve, reject);
       });
     });
-    await queue.add({ sale: log.sale, clerk: 'ann', printer: 'front', paper: 'ticket' });
+    await add();
     await dropped;
-    await reach('unknown');
+    await waitForStates('unknown');
     await queue.end();
     await open();
     expect(jobs().map(({ id }) => id)).not.toContain(gone);
@@ -462,18 +454,18 @@ describe('the print queue on a system that reports nothing about its jobs', () =
           log.before = () => log.refund(1);
         });
     }
-    await queue.add({ sale: log.sale, clerk: 'ann', printer, paper: 'ticket' });
-    await reach(printer === null ? 'done' : 'unknown');
+    await add(printer);
+    await waitForStates(printer === null ? 'done' : 'unknown');
     expect(jobs()[0]!.tickets).toEqual([{ event: 'match', number: 2, copy: 0 }]);
   });
 
   it('asks the clerk if the page may have been taken, and reports a failure if it certainly was not', async () => {
     taken = { kind: 'unclear' };
-    await queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 1 }], printer: 'front', paper: 'ticket' });
-    await reach('unknown');
+    await add('front', [1]);
+    await waitForStates('unknown');
     taken = { kind: 'refused', detail: 'Invalid deviceName provided' };
-    await queue.add({ sale: log.sale, clerk: 'ann', tickets: [{ event: 'match', number: 2 }], printer: 'front', paper: 'ticket' });
-    await reach('unknown', 'failed');
+    await add('front', [2]);
+    await waitForStates('unknown', 'failed');
     expect(jobs()[1]).toMatchObject({ reason: 'not_taken', detail: 'Invalid deviceName provided' });
   });
 });
@@ -481,10 +473,6 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 describe('the print queue with a real CUPS', () => {
   skipAllBecause(missing);
   let cups: PrivateCups;
-  let folder: string;
-  let log: Log;
-  let queue: PrintQueue | null = null;
-  const lines: string[] = [];
 
   beforeAll(async () => {
     if (missing !== null) return;
@@ -496,40 +484,15 @@ describe('the print queue with a real CUPS', () => {
     if (missing === null) await cups.stop();
   });
   beforeEach(async () => {
-    folder = await mkdtemp(path.join(os.tmpdir(), 'qk-queue-'));
-    log = new Log(3);
+    log = new FakeLog(3);
     await cups.mode('ok');
     await cups.enable('front');
     for (const page of await cups.pages()) await rm(page);
   });
-  afterEach(async () => {
-    if (missing !== null) return;
-    await queue?.end();
-    queue = null;
-    await rm(folder, { recursive: true });
-  });
 
-  async function open(
-    render = async (job: PrintJobView) => pdfOf(job.tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ')),
-  ): Promise<void> {
-    queue = new PrintQueue({
-      kiosk: 1,
-      saved: await load(folder),
-      ticketFolder: path.join(folder, 'tickets'),
-      spooler: new CupsSpooler(),
-      sale: (id) => (id === '7.1' ? log.sale : null),
-      isOffline: () => false,
-      isBeingCancelled: () => false,
-      execute: log.execute,
-      render,
-      log: (line) => lines.push(line),
-    });
-  }
-
-  const add = (printer: string | null = 'front', tickets?: readonly { event: string; number: number }[]) =>
-    queue!.add({ sale: log.sale, clerk: 'ann', tickets, printer, paper: 'ticket' });
-  const states = () => queue!.view().jobs.map(({ state }) => state);
-  const reach = (...wanted: PrintJobView['state'][]) => vi.waitFor(() => expect(states()).toEqual(wanted), WAIT);
+  const open = (render = async (job: PrintJobView) => makePdf(describeTickets(job))) => openQueue({ spooler: new CupsSpooler(), render });
+  const waitForPrinter = (printer: string, state: PrinterState) =>
+    vi.waitFor(() => expect(queue.view().printers.find(({ name }) => name === printer)?.state).toBe(state), WAIT);
   const printed = async () => {
     const pages: string[] = [];
     for (const page of await cups.pages()) pages.push((await execute('pdftotext', [page, '-'])).stdout.trim());
@@ -545,7 +508,7 @@ describe('the print queue with a real CUPS', () => {
     await open();
     const ids = await add();
     expect(ids).toHaveLength(3);
-    await reach('done', 'done', 'done');
+    await waitForStates('done', 'done', 'done');
     expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 3 copy 0']);
     const names = (await cups.pages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
     expect(names.sort()).toEqual([...ids].sort());
@@ -559,10 +522,10 @@ describe('the print queue with a real CUPS', () => {
     await cups.mode('paper');
     await open();
     await add();
-    await expect(add('front', [{ event: 'match', number: 2 }])).rejects.toThrow(/already being printed/);
+    await expect(add('front', [2])).rejects.toThrow(/already being printed/);
     await cups.mode('ok');
-    await reach('done', 'done', 'done');
-    await add('front', [{ event: 'match', number: 2 }]);
+    await waitForStates('done', 'done', 'done');
+    await add('front', [2]);
     await vi.waitFor(
       async () => expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0', 'ticket 2 copy 1', 'ticket 3 copy 0']),
       WAIT,
@@ -570,73 +533,73 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('out of paper: some pages wait, the others stay unclaimed and could be printed elsewhere', async () => {
-    log = new Log(8);
+    log = new FakeLog(8);
     await cups.mode('paper');
     await open();
     await add();
-    await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('out_of_paper'), WAIT);
+    await waitForPrinter('front', 'out_of_paper');
     expect(log.item.printed.filter((claims) => claims > 0).length).toBeLessThanOrEqual(5);
     expect(states().at(-1)).toBe('queued');
     await cups.mode('ok');
-    await reach(...Array<'done'>(8).fill('done'));
+    await waitForStates(...Array<'done'>(8).fill('done'));
     expect(await printed()).toHaveLength(8);
   });
 
   it('stopped: nothing is claimed until the queue runs again, and the waiting page is then printed', async () => {
     await cups.mode('stop');
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('stopped'), WAIT);
-    await add('front', [{ event: 'match', number: 2 }]);
-    await vi.waitFor(() => expect(states()).toEqual(['submitted', 'queued']), WAIT);
+    await add('front', [1]);
+    await waitForPrinter('front', 'stopped');
+    await add('front', [2]);
+    await waitForStates('submitted', 'queued');
     expect(log.item.printed).toEqual([1, 0, 0]);
     await cups.mode('ok');
     await cups.enable('front');
-    await reach('done', 'done');
+    await waitForStates('done', 'done');
     expect(await printed()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it('failed or cancelled: the clerk is asked, and a page printed again is a copy', async () => {
     await cups.mode('fail');
     await open();
-    await add('back', [{ event: 'match', number: 1 }]);
-    await reach('failed');
-    const [failed] = queue!.view().jobs;
+    await add('back', [1]);
+    await waitForStates('failed');
+    const [failed] = jobs();
     expect(failed).toMatchObject({ reason: 'aborted', detail: expect.stringContaining('fire') });
     await cups.mode('cancel');
-    await add('front', [{ event: 'match', number: 2 }]);
-    await reach('failed', 'failed');
+    await add('front', [2]);
+    await waitForStates('failed', 'failed');
     await cups.mode('ok');
-    await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.decide(failed!.id, 'copy');
+    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.decide(failed!.id, 'copy');
     await vi.waitFor(async () => expect(await printed()).toEqual(['ticket 1 copy 1']), WAIT);
     // The clerk sees that the other page came out before it was cancelled.
-    const cancelled = queue!.view().jobs.find(({ reason }) => reason === 'cancelled')!;
-    await queue!.decide(cancelled.id, 'printed');
+    const cancelled = jobs().find(({ reason }) => reason === 'cancelled')!;
+    await queue.decide(cancelled.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
   });
 
   it('a printer that fails half-way prints the whole page once when it is back', async () => {
     await cups.mode('half');
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('stopped'), WAIT);
+    await add('front', [1]);
+    await waitForPrinter('front', 'stopped');
     expect(await printed()).toEqual([]);
     await cups.mode('ok');
     await cups.enable('front');
-    await reach('done');
+    await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
   });
 
   it('if the kiosk dies while its pages are at the printer, it finds them by name and sends nothing again', async () => {
     await cups.mode('paper');
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await reach('printing');
-    await queue!.end();
+    await add('front', [1]);
+    await waitForStates('printing');
+    await queue.end();
     await cups.mode('ok');
     await open();
-    await reach('done');
+    await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
     await vi.waitFor(() => expect(log.item.confirmed[0]).toBe(true), WAIT);
     expect(log.asked.map(({ op }) => op)).toEqual(['print', 'confirm']);
@@ -645,26 +608,26 @@ describe('the print queue with a real CUPS', () => {
   it('if both die and the spooler has forgotten the page, only a clerk can print it again', async () => {
     await cups.mode('paper');
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await reach('printing');
-    await queue!.end();
+    await add('front', [1]);
+    await waitForStates('printing');
+    await queue.end();
     await cups.kill();
     // As after a power cut before the spooler saved its jobs.
     await cups.forget();
     await open();
     // The spooler is down, so nobody knows.
-    await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'front')?.state).toBe('unreachable'), WAIT);
+    await waitForPrinter('front', 'unreachable');
     expect(states()).toEqual(['printing']);
     await cups.mode('ok');
     await cups.run();
-    await reach('unknown');
-    const [job] = queue!.view().jobs;
+    await waitForStates('unknown');
+    const [job] = jobs();
     expect(job).toMatchObject({ reason: 'vanished' });
-    await expect(queue!.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
+    await expect(queue.decide(job!.id, 'drop')).rejects.toThrow(/unknown whether these tickets were printed/);
     expect(await printed()).toEqual([]);
-    await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.decide(job!.id, 'copy');
-    await reach('done');
+    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.decide(job!.id, 'copy');
+    await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 1']);
   });
 
@@ -677,29 +640,29 @@ describe('the print queue with a real CUPS', () => {
             fail = reject;
             rendering();
           }),
-      ).then(() => add('front', [{ event: 'match', number: 1 }]));
+      ).then(() => add('front', [1]));
     });
     // A copy of the disk at this moment, as after a power cut.
     const left = path.join(folder, 'left');
     await execute('cp', ['-r', path.join(folder, 'printing'), left]);
     fail(new Error('the renderer is gone'));
-    await queue!.end();
+    await queue.end();
     await rm(path.join(folder, 'printing'), { recursive: true });
     await execute('mv', [left, path.join(folder, 'printing')]);
     await open();
-    await reach('failed');
-    expect(queue!.view().jobs[0]).toMatchObject({ reason: 'restarted' });
-    await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.decide(queue!.view().jobs[0]!.id, 'copy');
-    await reach('done');
+    await waitForStates('failed');
+    expect(jobs()[0]).toMatchObject({ reason: 'restarted' });
+    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.decide(jobs()[0]!.id, 'copy');
+    await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
   });
 
   it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
     log.refusals.push('no_majority', 'timeout', 'timeout');
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await reach('done');
+    await add('front', [1]);
+    await waitForStates('done');
     expect(await printed()).toEqual(['ticket 1 copy 0']);
     const [first, second, third, fourth] = log.asked.map(({ id }) => id);
     expect(second).not.toBe(first);
@@ -708,81 +671,81 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a receipt is claimed too: the first is the original and later ones are copies, at every kiosk', async () => {
-    await open(async (job) => pdfOf(`${job.kind} copy ${job.copy}`));
-    const receipt = () => queue!.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
+    await open(async (job) => makePdf(`${job.kind} copy ${job.copy}`));
+    const receipt = () => queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'ticket' });
     await receipt();
     await expect(receipt()).rejects.toThrow(/receipt of sale 7.1 is already being printed/);
-    await reach('done');
+    await waitForStates('done');
     await receipt();
-    await reach('done', 'done');
+    await waitForStates('done', 'done');
     expect(await printed()).toEqual(['receipt copy 0', 'receipt copy 1']);
     // It confirms no tickets, and its job is deleted once it was printed.
     expect(log.asked.map(({ op }) => op)).toEqual(['print', 'print']);
     expect(log.item.printed).toEqual([0, 0, 0]);
     await vi.waitFor(async () => expect(await onDisk()).toEqual([]), WAIT);
     await cups.mode('fail');
-    await queue!.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'ticket' });
-    await reach('done', 'done', 'failed');
+    await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'back', paper: 'ticket' });
+    await waitForStates('done', 'done', 'failed');
     await cups.mode('ok');
-    await queue!.choose({ printer: 'front', paper: 'ticket' });
-    await queue!.decide(queue!.view().jobs.at(-1)!.id, 'copy');
-    await reach('done', 'done', 'done');
+    await queue.choose({ printer: 'front', paper: 'ticket' });
+    await queue.decide(jobs().at(-1)!.id, 'copy');
+    await waitForStates('done', 'done', 'done');
     expect(await printed()).toContain('receipt copy 3');
   });
 
   it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
     log.refund(1, 2, 3);
     await open();
-    await add('front', [{ event: 'match', number: 1 }]);
-    await vi.waitFor(() => expect(states()).toEqual([]), WAIT);
+    await add('front', [1]);
+    await waitForStates();
     expect(await printed()).toEqual([]);
   });
 
   it('the clerk is no longer asked about tickets that another kiosk has printed', async () => {
     await cups.mode('fail');
     await open();
-    await add('back', [{ event: 'match', number: 1 }]);
-    await reach('failed');
+    await add('back', [1]);
+    await waitForStates('failed');
     log.claim(1);
     log.change({ confirmed: [true, false, false] });
-    queue!.wake();
-    await reach();
+    queue.wake();
+    await waitForStates();
   });
 
   it('jobs for a missing printer wait, and can go to the folder', async () => {
     await open();
-    await add('nowhere', [{ event: 'match', number: 1 }]);
-    await vi.waitFor(() => expect(queue!.view().printers.find(({ name }) => name === 'nowhere')?.state).toBe('none'), WAIT);
+    await add('nowhere', [1]);
+    await waitForPrinter('nowhere', 'none');
     expect(log.item.printed).toEqual([0, 0, 0]);
-    await queue!.decide(queue!.view().jobs[0]!.id, 'drop');
+    await queue.decide(jobs()[0]!.id, 'drop');
     await add(null);
-    await reach('done');
+    await waitForStates('done');
     expect(await readdir(path.join(folder, 'tickets'))).toEqual([expect.stringMatching(/^match-sale-7\.1-qk-1-\w+\.pdf$/)]);
     // Only the owner can read these files, and those of the queue. A file may disappear between the list and the check.
     await vi.waitFor(async () => {
       for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
         if (entry.isFile()) expectMode(await stat(path.join(entry.parentPath, entry.name)), 0o600);
     }, WAIT);
-    expect(queue!.view().jobs[0]!.tickets).toHaveLength(3);
+    expect(jobs()[0]!.tickets).toHaveLength(3);
   });
 
   it('a folder that can’t be written to is reported', async () => {
     await writeFile(path.join(folder, 'tickets'), 'a file');
     await open();
     await add(null);
-    await reach('failed');
-    expect(queue!.view().jobs[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
+    await waitForStates('failed');
+    expect(jobs()[0]).toMatchObject({ reason: 'not_written', detail: expect.stringContaining('tickets') });
     // No paper came out, so the next print is no copy.
     await rm(path.join(folder, 'tickets'));
-    await queue!.decide(queue!.view().jobs[0]!.id, 'copy');
-    await vi.waitFor(() => expect(queue!.view().jobs.every(({ state }) => state === 'done')).toBe(true), WAIT);
-    expect(queue!.view().jobs.flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
+    await queue.decide(jobs()[0]!.id, 'copy');
+    await vi.waitFor(() => expect(jobs().every(({ state }) => state === 'done')).toBe(true), WAIT);
+    expect(jobs().flatMap(({ tickets }) => tickets.map(({ copy }) => copy))).not.toContain(1);
   });
 
   it('waits for pages on their way when the kiosk is stopped', async () => {
     await open();
     await add();
-    await queue!.finish(30_000);
+    await queue.finish(30_000);
     expect(await printed()).toHaveLength(3);
   });
 });
