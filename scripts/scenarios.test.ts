@@ -26,9 +26,9 @@ function named(text: string, numbers: readonly number[]): readonly number[] {
 }
 
 describe('each scenario has a test with its number', () => {
-  it('in the simulator', () => {
+  it('in the simulator, or with scripted messages', () => {
     const simulated = SCENARIOS.filter((number) => !REAL_ONLY.includes(number));
-    expect(named(titles('main/simulator'), simulated)).toEqual(simulated);
+    expect(named(['main/simulator', 'main/paxos'].map(titles).join('\n'), simulated)).toEqual(simulated);
   });
 
   it('and many with real kiosks', () => {
