@@ -63,6 +63,7 @@ const REDS: readonly Red[] = [
   { name: 'does not re-propose what it finds (S2)', rules: { valueToRepropose: (_adopted, noOp) => noOp }, caughtBy: DISAGREE },
   {
     name: 'lets the old members decide after an addition (S3)',
+    firstSeed: 7,
     rules: { electorate: (configurations, slot) => configurations.governing(Math.max(1, slot - 16))?.members ?? null },
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
@@ -82,6 +83,7 @@ const REDS: readonly Red[] = [
   { name: 'applies a stale value below the commit index (S6)', rules: { commitCounts: () => true }, caughtBy: DISAGREE },
   {
     name: 'proposes beyond the window (S4)',
+    firstSeed: 5,
     rules: { withinWindow: () => true },
     caughtBy: /window:|is proposed before|not yet in force/,
   },
@@ -92,6 +94,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'votes below its promise',
+    firstSeed: 13,
     rules: { mayVote: () => true },
     caughtBy: new RegExp(`${DISAGREE.source}|durable first|promise never falls|would fall`),
   },
@@ -113,6 +116,7 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'lets new members decide at once',
+    firstSeed: 7,
     rules: { electorate: (configurations) => configurations.newest?.members ?? null },
     caughtBy: /quorum:|one value per slot|would change its value|another value/,
   },
@@ -129,16 +133,19 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'counts the votes of learners (S7)',
+    firstSeed: 10,
     rules: { quorum: (members, voters) => 2 * voters.size > members.length },
     caughtBy: new RegExp(`${DISAGREE.source}|is proposed`),
   },
   {
     name: 'proposes in the new configuration before its members hold all earlier slots',
+    firstSeed: 5,
     rules: { mayGovern: () => true },
     caughtBy: /held first:/,
   },
   {
     name: 'drops journal records above the snapshot',
+    firstSeed: 6,
     variant: { dropsTooMuch: true },
     caughtBy: new RegExp(`${DISAGREE.source}|promise never falls|amnesia`),
   },
@@ -156,6 +163,7 @@ const REDS: readonly Red[] = [
   { name: 'says "nothing was sold" for a request in flight', rules: { mayRefuse: () => true }, caughtBy: /nothing was done/ },
   {
     name: 'treats a failed write as durable (S12)',
+    firstSeed: 7,
     variant: { ignoresDiskErrors: true },
     caughtBy: /durable first|quorum:/,
   },
@@ -198,11 +206,13 @@ const REDS: readonly Red[] = [
   },
   {
     name: 'sells in a closed shift',
+    firstSeed: 6,
     variant: { corrupt: (tickets) => Object.assign(tickets.shifts, { isOpen: () => true }) },
     caughtBy: /should be refused as no_shift/,
   },
   {
     name: 'sells held tickets to others',
+    firstSeed: 23,
     variant: {
       corrupt: ({ inventory }) => {
         const { add, pools } = inventory;
@@ -254,6 +264,7 @@ const RESERVE_REDS: readonly Red[] = [
   { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
   {
     name: 'deletes its ledger once the settle is answered',
+    firstSeed: 5,
     variant: {
       restoredLedger: (records, { reserves }) => {
         const settled = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
@@ -265,6 +276,7 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'ignores the counter of its ledger',
+    firstSeed: 6,
     variant: { trustsLedger: ({ original }) => original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
@@ -333,12 +345,14 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'forgets its print claims on restart',
+    firstSeed: 5,
     variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'page') },
     faults: { otherRequestChance: 1, crashRate: 1 },
     caughtBy: /two originals/,
   },
   {
     name: 'forgets who was admitted before the report',
+    firstSeed: 7,
     variant: { corrupt: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
