@@ -75,12 +75,17 @@ async function runWithRetry(runOn) {
   return mergeRetry(first, await runOn([...new Set(first.failed.flatMap(({ file }) => file ?? []))]));
 }
 
-/** Real kiosks with faults, for a short time: all kinds mixed, cuts of each minority of three and some of five, and reserves. */
+/**
+ * Real kiosks with faults, for a short time: all kinds mixed, cuts of each minority of three and some of five, and reserves. The last
+ * two run side by side, because they leave the processor mostly idle.
+ */
 const NEMESIS = [
-  ['--runs', '2', '--seconds', '15', '--seed', '1'],
-  ['--cuts', '3', '--seed', '1'],
-  ['--cuts', '5', '--most', '10', '--seed', '1'],
-  ['--reserves', '--seed', '2'],
+  [['--runs', '2', '--seconds', '15', '--seed', '1']],
+  [['--cuts', '5', '--most', '10', '--seed', '1']],
+  [
+    ['--cuts', '3', '--seed', '1'],
+    ['--reserves', '--seed', '2'],
+  ],
 ];
 
 const QUICK = ['lint', 'types', 'unit', 'selling'];
@@ -123,6 +128,12 @@ async function playwright(...which) {
   }
 }
 
+/** @param {string[]} args */
+function nemesis(args) {
+  const file = path.join(RESULTS, `nemesis${args.join('')}.json`);
+  return runWithReport([builtProgram('nemesis'), ...args, '--report', file], file, countNemesis);
+}
+
 const RUNNERS = {
   lint: () => runCheck('lint', [bin('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
   types: () => runCheck('types', [bin('typescript', 'bin', 'tsc'), '-p', '.']),
@@ -132,9 +143,8 @@ const RUNNERS = {
   selling: () => playwright('selling.spec', '--project', isFallback() && findChromium() !== null ? 'chromium' : 'electron'),
   e2e: () => playwright(),
   nemesis: async () => {
-    const file = path.join(RESULTS, 'nemesis.json');
     const all = [];
-    for (const args of NEMESIS) all.push(await runWithReport([builtProgram('nemesis'), ...args, '--report', file], file, countNemesis));
+    for (const group of NEMESIS) all.push(...(await Promise.all(group.map(nemesis))));
     return sum(all);
   },
 };
