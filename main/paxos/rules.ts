@@ -15,62 +15,45 @@ export interface PromiseState {
  * The decisions on which safety depends, gathered in one place. The simulator replaces them one at a time with a wrong variant, and
  * must catch each. Production code always uses RULES.
  */
-export interface Rules {
+export const RULES = {
   /** An acceptor never promises or accepts in a ballot below its promise (P1a in Lamport, "Paxos Made Simple"). */
-  mayVote(promised: Ballot, ballot: Ballot): boolean;
+  mayVote: (promised: Ballot, ballot: Ballot): boolean => compare(ballot, promised) >= 0,
   /** A leader's own vote counts only once it is on disk, like any other. */
-  ownVoteCounts(durable: boolean): boolean;
+  ownVoteCounts: (durable: boolean): boolean => durable,
   /** A response confirms a read only if its round started after the read arrived. An older one may predate a new leader. */
-  confirms(answered: number, begun: number): boolean;
+  confirms: (answered: number, begun: number): boolean => answered >= begun,
   /** Slot 1 is chosen only when every initial member has signed the same entry. */
-  isBootstrapped(signatures: number, initialMembers: number): boolean;
+  isBootstrapped: (signatures: number, initialMembers: number): boolean => signatures === initialMembers,
   /** A configuration is not proposed while an earlier one is pending. */
-  mayChange(pending: boolean): boolean;
+  mayChange: (pending: boolean): boolean => !pending,
   /** No slot is chosen while a snapshot is being installed, because the log could move past the snapshot. */
-  mayChoose(installing: boolean): boolean;
+  mayChoose: (installing: boolean): boolean => !installing,
   /** An acceptance counts only in the leader's own ballot. In another ballot it may have been for another value. */
-  acceptanceCounts(leading: Ballot, accepted: Ballot): boolean;
+  acceptanceCounts: (leading: Ballot, accepted: Ballot): boolean => sameBallot(leading, accepted),
   /**
    * A promise counts only when it is complete and the candidate has caught up with the acceptor's commit index. The promise omits
    * committed entries, so the candidate would otherwise fill their slots with no-ops.
    */
-  promiseCounts(promise: PromiseState, commitIndex: Slot): boolean;
+  promiseCounts: (promise: PromiseState, commitIndex: Slot): boolean => promise.complete && promise.commitIndex <= commitIndex,
   /** Of two values that were accepted for one slot, `b` replaces `a` if its ballot is higher (P2c in "Paxos Made Simple"). */
-  replaces(a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean;
+  replaces: (a: { readonly ballot: Ballot }, b: { readonly ballot: Ballot }): boolean => compare(a.ballot, b.ballot) < 0,
   /** A new leader proposes the value that it found in phase 1, which may have been chosen. It uses a no-op only if there is none. */
-  valueToRepropose(adopted: Value | undefined, noOp: Value): Value;
+  valueToRepropose: (adopted: Value | undefined, noOp: Value): Value => adopted ?? noOp,
   /** A slot is decided by the configuration that governs it, which need not be the newest. There is none before the bootstrap. */
-  electorate(configurations: Configurations, slot: Slot): readonly Member[] | null;
+  electorate: (configurations: Configurations, slot: Slot): readonly Member[] | null => configurations.governing(slot)?.members ?? null,
   /** A quorum is a majority of the members. */
-  quorum(members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean;
+  quorum: (members: readonly Member[], voters: ReadonlySet<VoterKey>): boolean => isMajority(members, voters),
   /** A leader's commit index proves a follower's value to be chosen only if the follower accepted it in that leader's ballot. */
-  commitCounts(held: Ballot, leading: Ballot): boolean;
+  commitCounts: (held: Ballot, leading: Ballot): boolean => sameBallot(held, leading),
   /** A slot is proposed only within `alpha` slots of the last applied one. Beyond that, its configuration is not yet known. */
-  withinWindow(slot: Slot, applied: Slot, alpha: number): boolean;
+  withinWindow: (slot: Slot, applied: Slot, alpha: number): boolean => slot <= applied + alpha,
   /** A campaign uses a round above every round that this node has used or seen, so that no ballot is used twice. */
-  nextRound(highestSeen: number): number;
+  nextRound: (highestSeen: number): number => highestSeen + 1,
   /**
    * The first slot of a new configuration is proposed only when all earlier slots are applied at the leader, and a majority of the new
    * members has acknowledged the barrier.
    */
-  mayGovern(appliedBelow: boolean, held: boolean): boolean;
-}
-
-export const RULES: Rules = {
-  mayVote: (promised, ballot) => compare(ballot, promised) >= 0,
-  ownVoteCounts: (durable) => durable,
-  confirms: (answered, begun) => answered >= begun,
-  isBootstrapped: (signatures, initialMembers) => signatures === initialMembers,
-  mayChange: (pending) => !pending,
-  mayChoose: (installing) => !installing,
-  acceptanceCounts: (leading, accepted) => sameBallot(leading, accepted),
-  promiseCounts: (promise, commitIndex) => promise.complete && promise.commitIndex <= commitIndex,
-  replaces: (a, b) => compare(a.ballot, b.ballot) < 0,
-  valueToRepropose: (adopted, noOp) => adopted ?? noOp,
-  electorate: (configurations, slot) => configurations.governing(slot)?.members ?? null,
-  quorum: isMajority,
-  commitCounts: (held, leading) => sameBallot(held, leading),
-  withinWindow: (slot, applied, alpha) => slot <= applied + alpha,
-  nextRound: (highestSeen) => highestSeen + 1,
-  mayGovern: (appliedBelow, held) => appliedBelow && held,
+  mayGovern: (appliedBelow: boolean, held: boolean): boolean => appliedBelow && held,
 };
+
+export type Rules = typeof RULES;
