@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { likelyCash } from '../renderer/sell/tender';
+import { suggestCashAmounts } from '../renderer/sell/tender';
 import { type Cluster, test } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, wholeLog } from './helpers/books';
@@ -460,6 +460,6 @@ function orderOf(customer: number): Order {
     case 1:
       return { lines, pay: 'card' };
     default:
-      return { lines, pay: 'cash', given: likelyCash(total, 'USD', 1)[0]! };
+      return { lines, pay: 'cash', given: suggestCashAmounts(total, 'USD', 1)[0]! };
   }
 }

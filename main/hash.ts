@@ -2,18 +2,18 @@ import { hash } from 'node:crypto';
 
 /** Returns JSON with sorted keys, so that equal values have equal texts. */
 export function canonicalJson(value: unknown): string {
-  return JSON.stringify(inOrder(value)) ?? 'null';
+  return JSON.stringify(sortKeys(value)) ?? 'null';
 }
 
-function inOrder(value: unknown): unknown {
+function sortKeys(value: unknown): unknown {
   if (value === null || typeof value !== 'object') return value;
-  if (Array.isArray(value)) return value.map(inOrder);
+  if (Array.isArray(value)) return value.map(sortKeys);
   const object = value as Record<string, unknown>;
   const sorted: Record<string, unknown> = {};
   for (const key of Object.keys(object).sort()) {
     // An assignment would set the prototype.
-    if (key === '__proto__') Object.defineProperty(sorted, key, { value: inOrder(object[key]), enumerable: true });
-    else sorted[key] = inOrder(object[key]);
+    if (key === '__proto__') Object.defineProperty(sorted, key, { value: sortKeys(object[key]), enumerable: true });
+    else sorted[key] = sortKeys(object[key]);
   }
   return sorted;
 }

@@ -43,12 +43,12 @@ export const MAX_TICKETS_PER_BUY = 100;
 /** The maximum number of lines (event and category) in one buy. */
 export const MAX_ITEMS_PER_BUY = 20;
 
-export const MAX_REASON_LETTERS = 200;
+export const REASON_LENGTH_MAX = 200;
 /** The maximum length of the customer's name on a hold. */
-export const HOLDER_LETTERS_MAX = 80;
+export const HOLDER_LENGTH_MAX = 80;
 
 /** The longest text that can be a ticket code. */
-export const CODE_LETTERS_MAX = 512;
+export const CODE_LENGTH_MAX = 512;
 
 /** What clerks may do. Somebody with `clerks` is a manager, and can give all permissions. */
 export const PERMISSIONS = ['sell', 'void', 'reprint', 'admit', 'reports', 'events', 'kiosks', 'clerks'] as const;

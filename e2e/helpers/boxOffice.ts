@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
-import { likelyCash } from '../../renderer/sell/tender';
+import { suggestCashAmounts } from '../../renderer/sell/tender';
 import { countAndClose, go, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
 
 /** Whole orders and shifts at a window, for tests that keep their own books. Each action waits until the screen shows its result. */
@@ -120,7 +120,7 @@ export async function fillCart(page: Page, order: Order): Promise<void> {
 }
 
 async function putDown(page: Page, given: number, total: number): Promise<void> {
-  if (likelyCash(total, 'USD', NOTES_SHOWN).includes(given)) {
+  if (suggestCashAmounts(total, 'USD', NOTES_SHOWN).includes(given)) {
     await page.getByRole('button', { name: `${dollars(given)} received` }).click();
   } else {
     await page.getByRole('button', { name: 'Other amount' }).click();

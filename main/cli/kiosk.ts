@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { startKiosk } from '../kiosk';
-import { endLog, failStop, keepLog, limitShutdown, log } from '../kiosk/failStop';
+import { attachLogFile, failStop, flushLog, limitShutdown, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError } from './command';
 import { addKioskOptions, type KioskArguments, type KioskOptions, resolveKioskOptions } from './kioskArguments';
@@ -21,17 +21,17 @@ export function define(command: Command): void {
 /** Runs a kiosk until it stops, and then ends the process. */
 async function runHeadless(args: KioskArguments): Promise<never> {
   failStop();
-  const onFolder = (folder: string) => keepLog(new LogFile(folder));
+  const onFolder = (folder: string) => attachLogFile(new LogFile(folder));
   const started = await startKiosk({ ...args, log, onFolder, onStopping: limitShutdown });
   if (!started.ok) {
     printError(started.message);
-    endLog();
+    flushLog();
     process.exit(FAILURE_STATUS);
   }
   const { kiosk } = started;
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void kiosk.stop());
   print(`ready ${JSON.stringify(kiosk.ready)}`);
   const status = await kiosk.stopped;
-  endLog();
+  flushLog();
   process.exit(status);
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { install, readInstallation, writeInstallation } from '../site/installation';
 import { gatherProvisioning, writeProvisioning } from '../site/provisioning';
-import { toolWords } from '../window/commandLine';
+import { toolArguments } from '../window/commandLine';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
@@ -30,8 +30,8 @@ async function run(...words: string[]): Promise<{ status: number; text: string }
 
 describe("the operator's programs of an installed kiosk", () => {
   it('are chosen by a switch, after those of Chromium', () => {
-    expect(toolWords(['--disable-gpu', '--tool', 'client', '3', 'buy', '1'])).toEqual(['client', '3', 'buy', '1']);
-    expect(toolWords(['--kiosk-mode', '3'])).toBeNull();
+    expect(toolArguments(['--disable-gpu', '--tool', 'client', '3', 'buy', '1'])).toEqual(['client', '3', 'buy', '1']);
+    expect(toolArguments(['--kiosk-mode', '3'])).toBeNull();
   });
 
   it('are listed, and each has a help text', async () => {

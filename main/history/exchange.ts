@@ -2,7 +2,7 @@ import type { KioskId } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import type { Driver } from '../kiosk/driver';
 import type { Message } from '../log/messages';
-import { Pace } from '../paxos';
+import { ChunkSizer } from '../paxos';
 import type { History } from './history';
 
 /**
@@ -11,7 +11,7 @@ import type { History } from './history';
  */
 export class HistoryExchange {
   private asked: { readonly kiosk: KioskId; readonly to: number; readonly at: number } | null = null;
-  private readonly pace = new Pace(PAGE_BYTES);
+  private readonly sizer = new ChunkSizer(PAGE_BYTES);
   private isSending = false;
   private reportedSlot = 0;
 
@@ -27,8 +27,8 @@ export class HistoryExchange {
     this.reportFirstSlot();
     const { asked } = this;
     if (asked !== null) {
-      if (!this.pace.isLate(this.driver.now() - asked.at, this.driver.engine.responseMs(asked.kiosk))) return;
-      this.pace.onTimeout();
+      if (!this.sizer.isLate(this.driver.now() - asked.at, this.driver.engine.responseMs(asked.kiosk))) return;
+      this.sizer.onTimeout();
     }
     this.ask();
   }
@@ -52,7 +52,7 @@ export class HistoryExchange {
       return;
     }
     this.asked = { kiosk, to, at: this.driver.now() };
-    this.links.send(kiosk, { t: 'history-request', to, bytes: this.pace.bytes });
+    this.links.send(kiosk, { t: 'history-request', to, bytes: this.sizer.bytes });
   }
 
   private async sendPage(to: KioskId, { to: slot, bytes }: Extract<Message, { t: 'history-request' }>): Promise<void> {
@@ -71,7 +71,7 @@ export class HistoryExchange {
 
   private async take(message: Extract<Message, { t: 'history-page' }>): Promise<void> {
     const { kiosk, at } = this.asked!;
-    this.pace.onArrival(this.driver.now() - at, this.driver.engine.responseMs(kiosk));
+    this.sizer.onArrival(this.driver.now() - at, this.driver.engine.responseMs(kiosk));
     try {
       if (!(await this.history.take(message))) return;
     } catch (error) {

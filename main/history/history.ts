@@ -56,7 +56,7 @@ export class History {
 
   /** Resolves once everything added is in the archive. */
   flush(): Promise<void> {
-    return this.inTurn(() => this.write());
+    return this.serialize(() => this.write());
   }
 
   get last(): Slot {
@@ -118,7 +118,7 @@ export class History {
       if (hash !== claimed) return false;
     }
     if (!(await this.joins(hash, firstSlot)) || (entries[0]!.slot === 1) !== (message.before === FIRST_HASH)) return false;
-    await this.inTurn(() => this.archive.insert(entries));
+    await this.serialize(() => this.archive.insert(entries));
     return true;
   }
 
@@ -148,7 +148,7 @@ export class History {
     return found;
   }
 
-  private inTurn(work: () => Promise<void>): Promise<void> {
+  private serialize(work: () => Promise<void>): Promise<void> {
     const done = this.turn.then(work);
     this.turn = done.catch(() => {});
     return done;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { killSelfAfter } from '../childProcess';
 import { LogFile } from '../status/logFile';
-import { endLog, FATAL_STATUS, failStop, keepLog, log, withoutSecrets } from './failStop';
+import { attachLogFile, FATAL_STATUS, failStop, flushLog, log, withoutSecrets } from './failStop';
 import { STOP_KILL_MS } from './timing';
 
 vi.mock('../childProcess');
@@ -45,7 +45,7 @@ describe('a kiosk', () => {
     vi.spyOn(process, 'exit').mockImplementation((() => {
       atExit = readFileSync(path.join(data, 'logs', 'kiosk.log'), 'utf8');
     }) as never);
-    keepLog(new LogFile(data));
+    attachLogFile(new LogFile(data));
     failStop();
     die(new Error('no more'));
     rmSync(data, { recursive: true, force: true });
@@ -55,10 +55,10 @@ describe('a kiosk', () => {
   it('has its first lines in the log file, even if it changed the file and ended at once', () => {
     const data = mkdtempSync(path.join(os.tmpdir(), 'qk-first-'));
     vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-    keepLog(new LogFile(path.join(data, 'before')));
+    attachLogFile(new LogFile(path.join(data, 'before')));
     log('the first line');
-    keepLog(new LogFile(data));
-    endLog();
+    attachLogFile(new LogFile(data));
+    flushLog();
     const lines = readFileSync(path.join(data, 'logs', 'kiosk.log'), 'utf8');
     rmSync(data, { recursive: true, force: true });
     expect(lines).toContain('the first line');

@@ -17,7 +17,7 @@ export function withoutSecrets(line: string): string {
 }
 
 /** Writes the log to this file from now on, in addition to standard error. Call it once the data folder is locked. */
-export function keepLog(logFile: LogFile): void {
+export function attachLogFile(logFile: LogFile): void {
   const lines = file === null ? early.splice(0) : file.take();
   file = logFile;
   for (const line of lines) file.write(line);
@@ -32,7 +32,7 @@ export function log(line: string): void {
 }
 
 /** Flushes the log file. Call it before the process ends. */
-export function endLog(): void {
+export function flushLog(): void {
   file?.finish();
 }
 
@@ -56,7 +56,7 @@ export function failStop(): void {
   const die = (error: unknown) => {
     limitShutdown(FATAL_STATUS);
     log(`uncaught: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-    endLog();
+    flushLog();
     process.exit(FATAL_STATUS);
   };
   for (const stream of [process.stdout, process.stderr]) {

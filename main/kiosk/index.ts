@@ -14,7 +14,7 @@ import { Reports } from '../reports/reports';
 import { SalesTotals } from '../reports/salesTotals';
 import type { Actions } from '../requests/actions';
 import { readCode, writeCode } from '../requests/codes';
-import type { PrintPort } from '../requests/handlers/reprint';
+import type { Reprint } from '../requests/handlers/reprint';
 import { Requests } from '../requests/requests';
 import type { ClerkSession } from '../requests/session';
 import { UnprintedSales } from '../requests/unprintedSales';
@@ -159,12 +159,12 @@ class Kiosk implements DriverListener {
   }
 
   /** Connects the print queue of the window. */
-  printWith(port: PrintPort): void {
+  printWith(port: Reprint): void {
     this.requests.reprinter.printer = port;
   }
 
   /** Sets the window's printer and its state, and tells the other kiosks. */
-  tellPrinter(printer: ChosenPrinter): void {
+  setPrinter(printer: ChosenPrinter): void {
     this.links.printers.tell(printer);
   }
 
@@ -179,7 +179,7 @@ class Kiosk implements DriverListener {
   }
 
   /** Registers work to finish before the kiosk stops, such as printing, which needs the log. It gets at most `limitMs`. */
-  leaveAfter(work: (limitMs: number) => Promise<void>): void {
+  beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;
   }
 

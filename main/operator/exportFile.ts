@@ -11,7 +11,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { HistoryVerifier } from './historyVerifier';
-import { isSealed, SealError, sealing, unsealed } from './sealedFile';
+import { createEncryptStream, decryptFile, isSealed, SealError } from './sealedFile';
 
 /**
  * A backup: the history of a site in one file, as gzipped lines of JSON, encrypted or not. The first line names the site. Then comes
@@ -98,7 +98,7 @@ export async function writeExport(
     tail = { ...unsigned, signature };
     yield `${JSON.stringify(tail)}\n`;
   }
-  const stages = code === null ? [createGzip()] : [createGzip(), await sealing(code)];
+  const stages = code === null ? [createGzip()] : [createGzip(), await createEncryptStream(code)];
   const compressed = stages.at(-1)!;
   // An error of any stage reaches the reader of the last one.
   void pipeline([Readable.from(lines()), ...stages]).catch(() => undefined);
@@ -134,7 +134,7 @@ export async function openExport(file: string, code: string | null): Promise<Ope
   const sealed = await isSealed(file).catch((error: NodeJS.ErrnoException) => error);
   if (sealed instanceof Error) return `${notABackup} (${sealed.code ?? sealed.message})`;
   if (sealed && code === null) return `${file} is encrypted: add --code-file FILE with the code that it was made with`;
-  const lines = readLines(sealed && code !== null ? Readable.from(unsealed(file, code)) : createReadStream(file));
+  const lines = readLines(sealed && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
   const digest = createHash('sha256');
   const first = await lines.next().catch((error: NodeJS.ErrnoException) => error);
   if (first instanceof SealError) return first.message;

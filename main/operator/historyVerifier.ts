@@ -2,7 +2,7 @@ import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidResult } from '../../shared/commands/void';
-import { heldIn } from '../../shared/domain/holds';
+import { countHeld } from '../../shared/domain/holds';
 import { NO_CURRENCY } from '../../shared/domain/money';
 import type { Note, ReserveSale } from '../../shared/domain/reserves';
 import { entryLine } from '../client/format';
@@ -129,7 +129,7 @@ export class HistoryVerifier {
       generation: tickets.memberships.at(-1)?.generation ?? 0,
       events: tickets.events().map((event) => {
         const { id, name, capacity, sold, downward = false } = event;
-        return { id, name, capacity, sold, remaining: event.remaining + heldIn(event), downward };
+        return { id, name, capacity, sold, remaining: event.remaining + countHeld(event), downward };
       }),
       sales,
       returned,

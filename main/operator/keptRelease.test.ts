@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { byDate } from '../../shared/domain/eventTimes';
+import { sortByDate } from '../../shared/domain/eventTimes';
 import { unwrap } from '../cli/command';
 import { logEntryView } from '../history/logEntryView';
 import { keptData, RELEASES } from '../kiosk/testing/keptRelease';
@@ -48,7 +48,7 @@ describe.each(RELEASES)('release %s', (version) => {
     for await (const entry of readArchive(path.join(folder, kiosk)) as AsyncGenerator<AppliedEntry>)
       if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
     expect(tickets).toMatchObject({ applied: state.applied, hash: state.hash });
-    expect(byDate(tickets.events(), tickets.now)).toMatchObject(state.events);
+    expect(sortByDate(tickets.events(), tickets.now)).toMatchObject(state.events);
   });
 
   it('has a log that `show --json` still prints with the same fields', async () => {

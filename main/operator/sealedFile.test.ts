@@ -13,7 +13,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { newCode } from '../site/seal';
 import { audit } from './audit';
 import { writeExport } from './exportFile';
-import { PIECE_BYTES, readCodeFile, sealing, unsealed, writeCodeFile } from './sealedFile';
+import { createEncryptStream, decryptFile, PIECE_BYTES, readCodeFile, writeCodeFile } from './sealedFile';
 import { openSource } from './source';
 import { makeHistory, UID } from './testing/sold';
 
@@ -29,13 +29,13 @@ afterAll(() => rm(root, { recursive: true, force: true }));
 async function seal(bytes: Buffer, chunk: number, code = CODE): Promise<string> {
   const file = path.join(root, 'sealed');
   const chunks = Array.from({ length: Math.ceil(bytes.length / chunk) }, (_, at) => bytes.subarray(at * chunk, (at + 1) * chunk));
-  await pipeline(Readable.from(chunks), await sealing(code), createWriteStream(file));
+  await pipeline(Readable.from(chunks), await createEncryptStream(code), createWriteStream(file));
   return file;
 }
 
 async function open(file: string, code = CODE): Promise<Buffer> {
   const pieces: Buffer[] = [];
-  for await (const piece of unsealed(file, code)) pieces.push(piece);
+  for await (const piece of decryptFile(file, code)) pieces.push(piece);
   return Buffer.concat(pieces);
 }
 

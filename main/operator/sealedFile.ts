@@ -40,7 +40,7 @@ function deriveNonce(index: number, last: boolean): Buffer {
 }
 
 /** Encrypts a stream. Each file has its own key, so no nonce is used twice with the same key. */
-export async function sealing(code: string): Promise<Transform> {
+export async function createEncryptStream(code: string): Promise<Transform> {
   const head: Head = { sealed: 'quorum-kiosk', format: 1, cost: COST, salt: randomBytes(SALT_BYTES).toString('hex') };
   const line = `${JSON.stringify(head)}\n`;
   const key = await deriveKey(code, head.salt, head.cost);
@@ -81,7 +81,7 @@ export async function isSealed(file: string): Promise<boolean> {
 }
 
 /** Decrypts a file piece by piece. @throws SealError if the code is wrong or the file was changed; the system's error */
-export async function* unsealed(file: string, code: string): AsyncGenerator<Buffer> {
+export async function* decryptFile(file: string, code: string): AsyncGenerator<Buffer> {
   let key: Buffer | null = null;
   let line = '';
   let buffered = Buffer.alloc(0);

@@ -2,7 +2,7 @@ import { type Ballot, compareBallots, type Slot, sameBallot } from '../../shared
 import { invariant } from '../../shared/invariant';
 import type { Core } from './core';
 import { sameValue } from './log';
-import { type MessageOf, page } from './messages';
+import { type MessageOf, takePage } from './messages';
 import type { Identity } from './values';
 
 /**
@@ -27,7 +27,7 @@ export class Acceptor {
     }
     if (!sameBallot(message.ballot, core.promised)) core.promise(message.ballot);
     const start = Math.max(message.from, core.log.commitIndex + 1);
-    const { entries, more } = page(core.log.range(start, core.log.last), core.config.pageBytes);
+    const { entries, more } = takePage(core.log.range(start, core.log.last), core.config.pageBytes);
     core.out.sendAfterWrites(from.kiosk, {
       t: 'promise',
       ballot: message.ballot,

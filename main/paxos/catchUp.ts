@@ -1,8 +1,8 @@
 import { type Ballot, type KioskId, type Slot, sameBallot } from '../../shared/ballot';
+import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
-import { type MessageOf, page } from './messages';
-import { Pace } from './pace';
+import { type MessageOf, takePage } from './messages';
 import type { Progress, SnapshotExchange } from './snapshots';
 import { type Millis, PROPOSE_LAG_SLOTS } from './timing';
 import type { Identity } from './values';
@@ -14,7 +14,7 @@ import type { Identity } from './values';
 export class CatchUp {
   /** The page request in flight. There is at most one. */
   private request: { readonly kiosk: KioskId; readonly at: Millis } | null = null;
-  private readonly pace: Pace;
+  private readonly sizer: ChunkSizer;
   private commitIndexAtCheck: Slot = 0;
 
   constructor(
@@ -22,7 +22,7 @@ export class CatchUp {
     private readonly election: Election,
     private readonly snapshots: SnapshotExchange,
   ) {
-    this.pace = new Pace(core.config.pageBytes);
+    this.sizer = new ChunkSizer(core.config.pageBytes);
   }
 
   /**
@@ -45,11 +45,11 @@ export class CatchUp {
     const { request: asked, core } = this;
     if (this.snapshots.busy) return;
     if (asked !== null) {
-      if (!this.pace.isLate(core.now - asked.at, this.election.responseMs(asked.kiosk))) return;
-      this.pace.onTimeout();
+      if (!this.sizer.isLate(core.now - asked.at, this.election.responseMs(asked.kiosk))) return;
+      this.sizer.onTimeout();
     }
     this.request = { kiosk, at: core.now };
-    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.pace.bytes });
+    core.out.send(kiosk, { t: 'log-request', from: core.log.commitIndex + 1, bytes: this.sizer.bytes });
   }
 
   /** Responds with a page of committed entries, or with `base` if they have been compacted. */
@@ -60,7 +60,7 @@ export class CatchUp {
       this.core.out.send(from.kiosk, { t: 'log-page', entries: [], chosen: log.commitIndex, base: log.base, ...this.core.logId });
       return;
     }
-    const { entries } = page(log.range(start, log.commitIndex), Math.min(bytes, this.core.config.pageBytes));
+    const { entries } = takePage(log.range(start, log.commitIndex), Math.min(bytes, this.core.config.pageBytes));
     this.core.out.send(from.kiosk, { t: 'log-page', entries, chosen: log.commitIndex, ...this.core.logId });
   }
 
@@ -68,7 +68,7 @@ export class CatchUp {
   onPage(from: Identity, message: MessageOf<'log-page'>): void {
     const { core } = this;
     if (core.installing || !this.isOfThisLog(message)) return;
-    if (this.request?.kiosk === from.kiosk) this.pace.onArrival(core.now - this.request.at, this.election.responseMs(from.kiosk));
+    if (this.request?.kiosk === from.kiosk) this.sizer.onArrival(core.now - this.request.at, this.election.responseMs(from.kiosk));
     if (message.base !== undefined && message.base > core.log.commitIndex) {
       this.request = null;
       this.snapshots.start(from.kiosk);

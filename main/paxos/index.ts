@@ -5,12 +5,12 @@
  * and `leadership.ts` for the two phases. docs/protocol.md describes the whole protocol.
  */
 export type { BootstrapStatus } from './bootstrap';
+export { ChunkSizer } from './chunkSizer';
 export type { ReplicaConfig } from './config';
 export { governsFrom, type MembershipEntry, toMembershipEntry } from './configurations';
 export type { Envelope, Input, Lsn, Peer, Ready } from './io';
 export { createRecordSchema, type JournalRecord, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
-export { Pace } from './pace';
 export { Replica } from './replica';
 export { RULES, type Rules } from './rules';
 export { ALPHA, CLOCK_OFF_MS, HASH_INTERVAL, type Millis, TICK_MS } from './timing';

@@ -145,7 +145,7 @@ export function entryBytes(value: Value): number {
 }
 
 /** Returns as many entries as fit into `bytesMax`, but at least one. `more` is the first entry that did not fit, or null. */
-export function page(entries: Iterable<Entry>, bytesMax: number): { entries: Entry[]; more: Entry | null } {
+export function takePage(entries: Iterable<Entry>, bytesMax: number): { entries: Entry[]; more: Entry | null } {
   const taken: Entry[] = [];
   let bytes = 0;
   for (const entry of entries) {

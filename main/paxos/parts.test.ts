@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
+import { ChunkSizer } from './chunkSizer';
 import { Configurations, isMajority, majoritySize, toMembershipEntry, voterKey } from './configurations';
 import type { Core } from './core';
 import { DivergenceCheck } from './divergence';
@@ -8,8 +9,7 @@ import type { Election } from './election';
 import { ballot, batch, bootstrap, member, PAGE_BYTES } from './fixtures';
 import { type JournalRecord, restore } from './journal';
 import { Log } from './log';
-import { entryBytes, type PeerStatus, page } from './messages';
-import { Pace } from './pace';
+import { entryBytes, type PeerStatus, takePage } from './messages';
 import { PeerMemory } from './peerMemory';
 import { ALPHA, CHUNK_BYTES, CHUNK_MS, HEARTBEAT_MS } from './timing';
 import { type Entry, type Member, NO_OP, type Value } from './values';
@@ -245,7 +245,7 @@ describe('pages', () => {
     }));
     const seen: number[] = [];
     for (let from = 0; from < entries.length; ) {
-      const { entries: taken, more } = page(entries.slice(from), PAGE_BYTES);
+      const { entries: taken, more } = takePage(entries.slice(from), PAGE_BYTES);
       expect(taken.length).toBeGreaterThan(0);
       expect(taken.reduce((sum, { value }) => sum + entryBytes(value), 0)).toBeLessThanOrEqual(PAGE_BYTES);
       expect(more?.slot).toBe(entries[from + taken.length]?.slot);
@@ -253,13 +253,13 @@ describe('pages', () => {
       from += taken.length;
     }
     expect(seen).toEqual(entries.map(({ slot }) => slot));
-    expect(page([], PAGE_BYTES).entries).toEqual([]);
+    expect(takePage([], PAGE_BYTES).entries).toEqual([]);
   });
 });
 
 describe('the pace of a transfer', () => {
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
-    const pace = new Pace(5 * CHUNK_BYTES);
+    const pace = new ChunkSizer(5 * CHUNK_BYTES);
     const asked = [1, 2, 3].map(() => {
       pace.onArrival(CHUNK_MS, CHUNK_MS);
       return pace.bytes / CHUNK_BYTES;

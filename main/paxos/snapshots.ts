@@ -1,8 +1,8 @@
 import type { KioskId, Slot } from '../../shared/ballot';
+import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Election } from './election';
 import type { MessageOf } from './messages';
-import { Pace } from './pace';
 import { type Millis, SNAPSHOT_PINNED_MS } from './timing';
 import { type Identity, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from './values';
 
@@ -37,7 +37,7 @@ export class SnapshotExchange {
   /** Snapshots that a peer is fetching. They are kept when a newer one appears, so that a slow transfer can finish. */
   private readonly pinned = new Map<Slot, { readonly snapshot: Snapshot; askedAt: Millis }>();
   private fetch: Fetch | null = null;
-  private readonly pace = new Pace(SNAPSHOT_PART_BYTES);
+  private readonly sizer = new ChunkSizer(SNAPSHOT_PART_BYTES);
   private installingSlot: Slot | null = null;
 
   constructor(
@@ -108,7 +108,7 @@ export class SnapshotExchange {
     if (slot !== fetch.slot || of !== fetch.of || hash !== fetch.hash) return;
     // Ignore a chunk that is not the next one, such as a duplicate.
     if (part !== fetch.parts.length || at !== totalLength(fetch.chunks) || bytes.length === 0) return;
-    this.pace.onArrival(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
+    this.sizer.onArrival(this.core.now - fetch.askedAt, this.election.responseMs(from.kiosk));
     fetch.chunks.push(bytes);
     if (totalLength(fetch.chunks) >= size) fetch.parts.push({ kind, bytes: concat(fetch.chunks.splice(0)) });
     if (fetch.parts.length < fetch.of) {
@@ -132,8 +132,8 @@ export class SnapshotExchange {
     const { now } = this.core;
     for (const [slot, { askedAt }] of this.pinned) if (now - askedAt > SNAPSHOT_PINNED_MS) this.pinned.delete(slot);
     const { fetch } = this;
-    if (fetch === null || fetch.from === null || !this.pace.isLate(now - fetch.askedAt, this.election.responseMs(fetch.from))) return;
-    this.pace.onTimeout();
+    if (fetch === null || fetch.from === null || !this.sizer.isLate(now - fetch.askedAt, this.election.responseMs(fetch.from))) return;
+    this.sizer.onTimeout();
     const source = this.election.neighbour(fetch.from);
     if (source === undefined || !this.election.reaches(source)) fetch.from = null;
     else this.requestChunk(fetch);
@@ -146,7 +146,7 @@ export class SnapshotExchange {
   private requestChunk(fetch: Fetch): void {
     fetch.askedAt = this.core.now;
     const at = totalLength(fetch.chunks);
-    this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.pace.bytes });
+    this.core.out.send(fetch.from!, { t: 'snapshot-request', slot: fetch.slot, part: fetch.parts.length, at, bytes: this.sizer.bytes });
   }
 }
 

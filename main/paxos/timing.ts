@@ -48,7 +48,7 @@ export const EXTENSIONS_MAX = 3;
 export const DEFER_MS: Millis = 100;
 /** A Prepare, an Accept or a barrier is resent after this long without a response. */
 export const RESEND_MS: Millis = 150;
-/** The smallest chunk of a bulk transfer, and the time that one chunk should take; see `Pace`. */
+/** The smallest chunk of a bulk transfer, and the time that one chunk should take; see `ChunkSizer`. */
 export const CHUNK_BYTES = 16 * 1024;
 export const CHUNK_MS: Millis = 150;
 /** A forwarded command or read is resent after this long. The interval doubles each time, up to the maximum. */

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { expectMode } from '../../shared/testing/platform';
-import { writeFresh } from './exportFiles';
+import { writeWithUniqueName } from './exportFiles';
 
 let root: string;
 beforeEach(async () => {
@@ -13,8 +13,8 @@ afterEach(() => rm(root, { recursive: true, force: true }));
 
 it('exported files can be read only by their owner, and replace no others', async () => {
   const folder = path.join(root, 'exports');
-  const first = await writeFresh(folder, 'sales.csv', 'one');
-  const second = await writeFresh(folder, '../../sales.csv', 'two');
+  const first = await writeWithUniqueName(folder, 'sales.csv', 'one');
+  const second = await writeWithUniqueName(folder, '../../sales.csv', 'two');
   expect([first, second]).toEqual([path.join(folder, 'sales.csv'), path.join(folder, 'sales-2.csv')]);
   expect(await readFile(first, 'utf8')).toBe('one');
   for (const file of [first, second]) expectMode(await stat(file), 0o600);

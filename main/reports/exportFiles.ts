@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { Exported } from '../../shared/api/ipc';
+import type { ExportedFile } from '../../shared/api/ipc';
 import type { CsvFile } from '../../shared/api/reports';
 import { appError } from '../../shared/i18n/messages';
 import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
@@ -8,12 +8,12 @@ import { createDurably, FOLDER_MODE, makeFolder } from '../storage/files';
 const NAMES_MAX = 1_000;
 
 /** Writes a CSV export. @throws Error with a message for the clerk */
-export async function writeExport(folder: string, { name, text, rows }: CsvFile): Promise<Exported> {
-  return { file: await writeFresh(folder, name, text), rows };
+export async function writeExport(folder: string, { name, text, rows }: CsvFile): Promise<ExportedFile> {
+  return { file: await writeWithUniqueName(folder, name, text), rows };
 }
 
 /** Writes a file under an unused name. @returns its path @throws Error with a message for the clerk */
-export async function writeFresh(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
+export async function writeWithUniqueName(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
   try {
     await makeFolder(folder, FOLDER_MODE);
     const { name: base, ext } = path.parse(path.basename(name));

@@ -30,7 +30,7 @@ export async function runLine(execute: Execute, line: string, currency: string):
   const response =
     request.op === 'show' ? await showWhole((page) => execute(page, onProgress), request) : await execute(request, onProgress);
   lines.push(formatResponse(response, currency));
-  if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...whatIsLeftOut(request, response));
+  if (response.ok && response.op === 'show' && request.op === 'show') lines.push(...describeOmissions(request, response));
   return { text: lines.join('\n'), ok: response.ok, requestId: 'requestId' in response ? response.requestId : undefined };
 }
 
@@ -39,7 +39,7 @@ function refused(response: Extract<Response, { ok: false }>, currency: string): 
 }
 
 /** The client prints a log to its end. The console shows a limited number of entries and says what it leaves out. */
-function whatIsLeftOut({ from, last }: ShowRequest, { firstSlot, nextSlot, state }: ShowResponse): readonly string[] {
+function describeOmissions({ from, last }: ShowRequest, { firstSlot, nextSlot, state }: ShowResponse): readonly string[] {
   if (last !== undefined) return [];
   if (from !== undefined) return nextSlot === undefined ? [] : [`(more: show --from ${nextSlot})`];
   const begins = state.applied - SHOW_ENTRIES_MAX + 1;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ElsewhereSale, OpenSalesView } from '../../shared/api/ipc';
+import type { OpenSalesView, RemoteSale } from '../../shared/api/ipc';
 import { isInProgress, needsClerk } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
@@ -74,7 +74,7 @@ export class OpenSales {
   }
 
   /** Picks the sales of other kiosks to offer here: at once if their kiosk is offline, otherwise after `ELSEWHERE_MS`. */
-  private findElsewhere(unprinted: readonly SaleRef[], view: KioskView): readonly ElsewhereSale[] {
+  private findElsewhere(unprinted: readonly SaleRef[], view: KioskView): readonly RemoteSale[] {
     const now = performance.now();
     const sales = unprinted.filter(({ kiosk }) => kiosk !== view.kiosk.id);
     this.offerAt = new Map(sales.map(({ sale }) => [sale, this.offerAt.get(sale) ?? now + ELSEWHERE_MS]));

@@ -17,7 +17,7 @@ export async function hashPin(pin: string): Promise<PinHash> {
   return { cost: COST, salt: salt.toString('hex'), key: (await derive(pin, salt, COST)).toString('hex') };
 }
 
-export async function isPin(pin: string, { cost, salt, key }: PinHash): Promise<boolean> {
+export async function verifyPin(pin: string, { cost, salt, key }: PinHash): Promise<boolean> {
   return timingSafeEqual(await derive(pin, Buffer.from(salt, 'hex'), cost), Buffer.from(key, 'hex'));
 }
 
@@ -30,7 +30,7 @@ function derive(pin: string, salt: Buffer, cost: number): Promise<Buffer> {
 }
 
 /** Slows down the guessing of PINs with an exponential backoff for each clerk. */
-export class PinGate {
+export class PinThrottle {
   private readonly tries = new Map<string, { wrong: number; openAt: number }>();
 
   /** @param now milliseconds of a monotonic clock */
@@ -42,7 +42,7 @@ export class PinGate {
   }
 
   /** Records an attempt, and returns the milliseconds until the next one is allowed. */
-  judge(clerk: string, right: boolean): number {
+  recordAttempt(clerk: string, right: boolean): number {
     if (right) {
       this.tries.delete(clerk);
       return 0;

@@ -15,7 +15,7 @@ import type { PrintRequest } from '../../shared/commands/print';
 import type { ShiftRequest } from '../../shared/commands/shift';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
-import { nextClock } from '../../shared/domain/day';
+import { nextTimeOfDay } from '../../shared/domain/day';
 import { askedItems } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { Meter } from '../status/meter';
@@ -295,7 +295,7 @@ export class Requests implements KioskService {
     const { n, event = this.findHoldEvent(base.requestId), until } = action;
     const resolved = deps.engine.tickets.resolve([{ n, event }], base.at);
     if (!resolved.ok) return refusing('hold', base.requestId)('bad_request', resolved.refusal);
-    const time = until.includes('T') ? until : nextClock(until, base.at, currentLocality(deps).timeZone);
+    const time = until.includes('T') ? until : nextTimeOfDay(until, base.at, currentLocality(deps).timeZone);
     return submitter.submit({ op: 'hold', ...base, action: { ...action, event: resolved.items[0]!.event, until: time } }, timeoutMs);
   }
 

@@ -17,7 +17,7 @@ import { appError, describeError, localized } from '../../shared/i18n/messages';
 import type { RunningKiosk } from '../kiosk';
 import { type PageDeps, type PrintQueue, ticketDocuments } from '../printing';
 import { includesTicket, type TicketRef } from '../printing/jobs';
-import { writeExport, writeFresh } from '../reports/exportFiles';
+import { writeExport, writeWithUniqueName } from '../reports/exportFiles';
 import { runLine } from './consoleLine';
 import type { OpenSales } from './openSales';
 import type { SettingsFile } from './settings';
@@ -174,7 +174,7 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
     }),
     /** Saves the report on the screen under this name, and returns the path. */
     exportPdf: route(['sell', 'reports'], nameIdSchema, async (name) => {
-      exported = { clerk: clerk(), file: await writeFresh(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
+      exported = { clerk: clerk(), file: await writeWithUniqueName(exportFolder, `${name}.pdf`, await desktop.printWindowToPdf()) };
       return exported.file;
     }),
     /** Opens an export or a PDF of tickets in the desktop's program for it. */

@@ -9,7 +9,7 @@ import { messageFields } from '../../shared/i18n/messages';
 import { Tickets } from '../tickets';
 import { batch, bootstrap, event } from '../tickets/fixtures';
 import { refusing, resultResponse } from './handlers/submitter';
-import { hashPin, isPin, PinGate } from './pins';
+import { hashPin, PinThrottle, verifyPin } from './pins';
 import { ClerkSession } from './session';
 
 /** The requests whose outcome is unknown, by id. */
@@ -370,16 +370,16 @@ describe('PINs', () => {
   it('are hashed with a salt', async () => {
     const [one, other] = await Promise.all([hashPin('4711'), hashPin('4711')]);
     expect(one).not.toEqual(other);
-    expect(await isPin('4711', one)).toBe(true);
-    expect(await isPin('4712', one)).toBe(false);
+    expect(await verifyPin('4711', one)).toBe(true);
+    expect(await verifyPin('4712', one)).toBe(false);
     expect(JSON.stringify(one)).not.toContain('4711');
   });
 
   it('cost twice as much time after each wrong one, up to five minutes', () => {
-    const gate = new PinGate(() => 0);
-    const waits = Array.from({ length: 12 }, () => gate.judge('ann', false) / 1_000);
+    const gate = new PinThrottle(() => 0);
+    const waits = Array.from({ length: 12 }, () => gate.recordAttempt('ann', false) / 1_000);
     expect(waits).toEqual([0, 0, 0, 5, 10, 20, 40, 80, 160, 300, 300, 300]);
-    expect(gate.judge('ann', true)).toBe(0);
+    expect(gate.recordAttempt('ann', true)).toBe(0);
     expect(gate.waitMs('ann')).toBe(0);
   });
 });

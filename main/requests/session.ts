@@ -7,7 +7,7 @@ import type { Approval, SessionView, SignIn } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import { findDefinition } from '../../shared/commands';
-import type { Needed } from '../../shared/commands/definition';
+import type { RequiredPermission } from '../../shared/commands/definition';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../shared/domain/clerks';
 import type { ShiftView } from '../../shared/domain/shifts';
@@ -15,7 +15,7 @@ import { type MessageFields, messageFields } from '../../shared/i18n/messages';
 import type { Engine } from '../engine';
 import type { Driver } from '../kiosk/driver';
 import type { ViewFeed } from '../status/viewFeed';
-import { isPin, PinGate } from './pins';
+import { PinThrottle, verifyPin } from './pins';
 
 /** The interval between attempts to set up the demo's clerk. */
 const DEMO_RETRY_MS = 250;
@@ -56,14 +56,14 @@ interface SignedIn {
  */
 export class ClerkSession {
   private signedIn: SignedIn | null = null;
-  private readonly gate: PinGate;
+  private readonly gate: PinThrottle;
   private checking: Promise<void> = Promise.resolve();
   /** True once a confirmed read has shown that the site has no clerks. Any that are added later arrive through the log. */
   private knownToBeNew = false;
   private learning = false;
 
   constructor(private readonly deps: ClerkSessionDeps) {
-    this.gate = new PinGate(() => deps.driver.now());
+    this.gate = new PinThrottle(() => deps.driver.now());
   }
 
   view(): SessionView {
@@ -103,7 +103,7 @@ export class ClerkSession {
     const { op } = request;
     if (state === 'set_up') {
       const open = ALWAYS_OPEN.has(op) || (await this.isNew()) || (this.clerks.length === 0 && NEEDS_MAJORITY.has(op));
-      if (open) return { request: named(request, OPERATOR) };
+      if (open) return { request: withClerk(request, OPERATOR) };
       // The site has clerks by now, or this kiosk may not know them yet (it is new, or was away).
       return refused(request, 'signed_out', this.clerks.length === 0 ? unconfirmed(request) : messageFields('signed_out'));
     }
@@ -111,7 +111,7 @@ export class ClerkSession {
     if (op === 'stop' && approval !== null) return this.approved(request, 'kiosks', approval);
     if (clerk === null) return refused(request, 'signed_out', messageFields('signed_out'));
     if (state === 'locked') return refused(request, 'signed_out', messageFields('locked'));
-    const own = named(request, clerk.id);
+    const own = withClerk(request, clerk.id);
     const needed = this.needed(request, clerk.id);
     if (needed === 'operator')
       return refused(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
@@ -123,7 +123,7 @@ export class ClerkSession {
     return 'ok' in approved ? approved : (this.drawerRefusal(request, clerk) ?? approved);
   }
 
-  private needed(request: Request, id: string): Needed {
+  private needed(request: Request, id: string): RequiredPermission {
     const { permission } = findDefinition(request.op);
     if (typeof permission !== 'function') return permission;
     return permission(request as never, {
@@ -220,18 +220,18 @@ export class ClerkSession {
 
   /** Checks one PIN at a time, because parallel attempts would bypass the backoff. */
   private checkPin(id: string, pin: string): Promise<SignIn> {
-    const checked = this.checking.then(() => this.judge(id, pin));
+    const checked = this.checking.then(() => this.checkPinNow(id, pin));
     this.checking = checked.then(() => undefined);
     return checked;
   }
 
-  private async judge(id: string, pin: string): Promise<SignIn> {
+  private async checkPinNow(id: string, pin: string): Promise<SignIn> {
     const clerk = this.deps.engine.tickets.clerks.get(id);
     if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
     const waiting = this.gate.waitMs(id);
     if (waiting > 0) return tooManyTries(waiting);
-    const right = await isPin(pin, clerk.pin);
-    const waitMs = this.gate.judge(id, right);
+    const right = await verifyPin(pin, clerk.pin);
+    const waitMs = this.gate.recordAttempt(id, right);
     if (right) return { ok: true };
     return waitMs > 0 ? tooManyTries(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
@@ -258,7 +258,7 @@ function unconfirmed({ op }: Request): MessageFields {
 }
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */
-function named(request: Request, clerk: string): Request {
+function withClerk(request: Request, clerk: string): Request {
   return isChanging(request) ? { ...request, clerk } : request;
 }
 

@@ -1,4 +1,4 @@
-import type { CertificateView, Connection, KioskOnScreen, KioskView, NotSelling } from '../../shared/api/service';
+import type { CertificateView, Connection, KioskSummary, KioskView, NotSelling } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { formatBallot, type KioskId } from '../../shared/ballot';
 import type { EventState } from '../../shared/domain/events';
@@ -124,7 +124,7 @@ function whyNot({ replica, problem, reportedRemovedFrom, linkError, early }: Vie
   return { kind: replica.majority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 
-function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskOnScreen[] {
+function listKiosks({ replica, addresses, printers, awayMs, self }: ViewSources): readonly KioskSummary[] {
   const furthest = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const peer = replica.peers.find((other) => other.kiosk === kiosk);
@@ -154,7 +154,7 @@ function inSteps(ms: number | null): number | null {
   return Math.floor(ms / step) * step;
 }
 
-function membershipStatus(replica: EngineView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskOnScreen['standing'] {
+function membershipStatus(replica: EngineView, kiosk: number, isSelf: boolean, incarnation: string | undefined): KioskSummary['standing'] {
   const member = replica.members.find((other) => other.kiosk === kiosk);
   if (isSelf) {
     if (replica.role === 'removed') return 'removed';

@@ -52,7 +52,7 @@ export interface JournalOwner {
 }
 
 /** Summary of the records so far, for the head of the next segment. */
-export class Summary {
+export class JournalSummary {
   promised = ZERO_BALLOT;
   signed: Head['signed'] = null;
   chosen = 0;
@@ -81,7 +81,7 @@ export function segmentFile(folder: string, number: number): string {
 /** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */
 export class JournalReader {
   readonly records: JournalRecord[] = [];
-  readonly summary = new Summary();
+  readonly summary = new JournalSummary();
   readonly segments: SegmentInfo[] = [];
   head: Head | null = null;
   promisedBefore = ZERO_BALLOT;

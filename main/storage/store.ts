@@ -22,9 +22,9 @@ import {
   JOURNAL_VERSION,
   type JournalOwner,
   JournalReader,
+  JournalSummary,
   recordSlot,
   SEGMENT_NAME,
-  Summary,
   segmentFile,
 } from './journal';
 import { LEDGER, LedgerFile } from './ledgerFile';
@@ -378,7 +378,7 @@ async function begin(
     kiosk: options.kiosk,
     uid: options.uid,
     incarnation,
-    ...new Summary(),
+    ...new JournalSummary(),
     last: 0,
     snapshot: 0,
     first: 1,
@@ -390,7 +390,7 @@ async function begin(
   const segment = await createSegment(options, 1, [{ _id: 1, h: head }]);
   await writeMarker(options, incarnation);
   const highWaterMark = await HighWaterMark.open(options.marksFolder, options.folder, incarnation, 1);
-  const journal = { summary: new Summary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
+  const journal = { summary: new JournalSummary(), segments: [{ number: 1, highest: 0 }], lastId: 1, lastSegment: segment };
   const files = { lock, snapshots, archive, highWaterMark, ledger: new LedgerFile(options, incarnation) };
   return new Store(options, head, journal, files, { snapshot: null, promised: ZERO_BALLOT, records: [], ledger: [] }, how.notes);
 }

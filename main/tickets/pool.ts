@@ -1,6 +1,6 @@
 import type { HeldBack } from '../../shared/commands/recover';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { byDate, type EventTimes, isOver, salesEndTime } from '../../shared/domain/eventTimes';
+import { type EventTimes, isOver, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../shared/domain/site';
 import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
@@ -470,7 +470,7 @@ export class Inventory {
    */
   defaultPool(now: number): Pool | undefined {
     const next = (pools: readonly Pool[]) =>
-      byDate(
+      sortByDate(
         pools.map((pool) => ({ ...pool.spec, pool })),
         now,
       )[0]?.pool;

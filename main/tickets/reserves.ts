@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE } from '../../shared/constants';
-import { byDate } from '../../shared/domain/eventTimes';
+import { sortByDate } from '../../shared/domain/eventTimes';
 import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
 import type { Inventory, Pool } from './pool';
 
@@ -209,7 +209,7 @@ export class Reserves {
 
   private keptEvents(now: number): readonly string[] {
     const kept = this.inventory.pools.filter(({ spec, open }) => open && spec.keep).map(({ spec }) => spec);
-    return byDate(kept, now).map(({ id }) => id);
+    return sortByDate(kept, now).map(({ id }) => id);
   }
 
   private borrower(kiosk: KioskId) {

@@ -15,11 +15,11 @@ export function packStatus(status: Status, receipts: number): number {
   return STATUSES.indexOf(status) | (receipts << STATUS_BITS);
 }
 
-export function statusIn(byte: number): Status {
+export function unpackStatus(byte: number): Status {
   return STATUSES[byte & (2 ** STATUS_BITS - 1)]!;
 }
 
-export function receiptsIn(byte: number): number {
+export function unpackReceipts(byte: number): number {
   return byte >> STATUS_BITS;
 }
 
@@ -67,7 +67,7 @@ export class SaleMatcher {
 
   matches({ view, at }: Row): boolean {
     const { kiosk, shift, from, to, event, ticket } = this.criteria;
-    const status = statusIn(view.getUint8(at + ROW.status));
+    const status = unpackStatus(view.getUint8(at + ROW.status));
     if (status === 'never' || (this.status !== null && status !== this.status)) return false;
     if (kiosk !== undefined && view.getUint8(at + ROW.kiosk) !== kiosk) return false;
     if (this.payment !== -1 && view.getUint8(at + ROW.payment) !== this.payment) return false;
@@ -128,7 +128,7 @@ export interface SaleFacts {
 /** Reads the facts for reports from a row. Returns null for a request that was cancelled before it made a sale. */
 export function readSaleFacts(rows: Rows, row: number): SaleFacts | null {
   const { view, at } = rows.read(row);
-  if (statusIn(view.getUint8(at + ROW.status)) === 'never') return null;
+  if (unpackStatus(view.getUint8(at + ROW.status)) === 'never') return null;
   const payment = PAYMENT_KINDS[view.getUint8(at + ROW.payment)];
   invariant(payment !== undefined, 'a sale was paid in no known way');
   const clerkAt = at + ROW.id + 1 + view.getUint8(at + ROW.id);

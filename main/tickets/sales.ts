@@ -19,11 +19,11 @@ import {
   RECEIPTS_MAX,
   ROW,
   readSaleFacts,
-  receiptsIn,
   type SaleFacts,
   type SaleMatcher,
   type Status,
-  statusIn,
+  unpackReceipts,
+  unpackStatus,
 } from './saleRow';
 
 /** Claims of a ticket are counted up to this number. */
@@ -305,8 +305,8 @@ export class Sales {
     const index = flagged & ~NAMED;
     const kiosk = reader.u8();
     const state = reader.u8();
-    const status = statusIn(state);
-    const receipts = receiptsIn(state);
+    const status = unpackStatus(state);
+    const receipts = unpackReceipts(state);
     const at = reader.u53();
     const remaining = reader.u32();
     const kind = PAYMENT_KINDS[reader.u8()];

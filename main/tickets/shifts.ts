@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
-import type { Counted, ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
+import type { DrawerCount, ShiftTotals, ShiftView, Sums, SumsByKind } from '../../shared/domain/shifts';
 import type { Takings } from '../../shared/domain/takings';
 import { messageFields } from '../../shared/i18n/messages';
 import type { OpenShift } from '../log/snapshot';
@@ -145,7 +145,7 @@ export class Shifts {
     by: { readonly clerk: string; readonly at: number; readonly counted: number },
   ): CommandResult {
     const { expected, ...view } = toShiftView(shift);
-    const closed: Counted = { z: this.closed.count + 1, expected, counted: by.counted, difference: by.counted - expected };
+    const closed: DrawerCount = { z: this.closed.count + 1, expected, counted: by.counted, difference: by.counted - expected };
     const { z, counted, difference } = closed;
     const kept: StoredShift = { ...view, expected, closed: { z, at: by.at, slot, clerk: by.clerk, counted, difference } };
     this.closedRows.set(shift.shift, this.writer.begin().text(JSON.stringify(kept)).addTo(this.closed));

@@ -2,7 +2,7 @@
 const TOOL_SWITCH = '--tool';
 
 /** Returns the arguments for one of the operator's programs, or null to run a kiosk. */
-export function toolWords(argv: readonly string[]): readonly string[] | null {
+export function toolArguments(argv: readonly string[]): readonly string[] | null {
   const at = argv.indexOf(TOOL_SWITCH);
   return at === -1 ? null : argv.slice(at + 1);
 }

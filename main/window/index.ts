@@ -3,7 +3,7 @@ import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { failStop, limitShutdown } from '../kiosk/failStop';
 import { homeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
-import { toolWords } from './commandLine';
+import { toolArguments } from './commandLine';
 import { app } from './electron';
 import { buildPath, registerScheme } from './protocol';
 import { disableChromiumNetwork } from './security';
@@ -67,6 +67,6 @@ async function runProgram(argv: readonly string[]): Promise<void> {
   app.exit(await runTool(argv));
 }
 
-const tool = toolWords(ownArguments());
+const tool = toolArguments(ownArguments());
 if (tool === null) void runKiosk(ownArguments());
 else void runProgram(tool);

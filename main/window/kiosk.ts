@@ -3,7 +3,7 @@ import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../shared/api/ipc';
 import { matchLanguage } from '../../shared/i18n/languages';
 import { type KioskArguments, readKioskArguments } from '../cli/kioskArguments';
-import { endLog, FATAL_STATUS, keepLog, limitShutdown, log } from '../kiosk/failStop';
+import { attachLogFile, FATAL_STATUS, flushLog, limitShutdown, log } from '../kiosk/failStop';
 import type { Spooler } from '../printing';
 import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
@@ -80,7 +80,7 @@ export async function startKioskInWorker(
     onFolder(folder) {
       // Another attempt must not quarantine the data again.
       rejoin = false;
-      keepLog(new LogFile(folder));
+      attachLogFile(new LogFile(folder));
     },
     onStartRoutes(routes) {
       if (isShown()) ipc.serve(kiosk.call, routes);
@@ -97,7 +97,7 @@ export async function startKioskInWorker(
     onStopped(status) {
       opened.mayClose = true;
       limitShutdown(status);
-      endLog();
+      flushLog();
       // After a broken invariant, end at once. `app.exit` would let Chromium clean up first.
       if (status === FATAL_STATUS) process.exit(status);
       app.exit(status);

@@ -1,5 +1,5 @@
 import { type LocalizedMessage, toEnglish } from '../../shared/i18n/messages';
-import { keepLog, log } from '../kiosk/failStop';
+import { attachLogFile, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { app } from './electron';
 import type { KioskWindow } from './window';
@@ -12,7 +12,7 @@ export async function showStartFailure(opened: KioskWindow, why: LocalizedMessag
   const { window, ipc, folder } = opened;
   const message = toEnglish(why);
   if (message !== opened.failure) {
-    keepLog(new LogFile(folder));
+    attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);
   }
   ipc.serve(async () => ({ ok: false, error: why }));

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { endLog, log } from '../kiosk/failStop';
+import { flushLog, log } from '../kiosk/failStop';
 import { switchValue } from './commandLine';
 import { app, BrowserWindow, Menu, workArea } from './electron';
 import { IpcServer } from './ipc/server';
@@ -34,7 +34,7 @@ export interface KioskWindow {
 /** Ends the process with status 1 and a message on stderr. A dialog would wait for somebody at the screen and ignore signals meanwhile. */
 export function exitWithError(message: string): void {
   process.stderr.write(`${message}\n`);
-  endLog();
+  flushLog();
   app.exit(1);
 }
 

@@ -161,12 +161,12 @@ function serve(kiosk: RunningKiosk, { mode, systemLanguage }: StartOptions, { se
   const system = systemPrinting(pdf, { follows: false, printers, submit, find, cancel });
   const printing = { kiosk, ticketFolder: path.join(kiosk.dataFolder, 'tickets'), savedQueue, pdf, system, language, log };
   const queue = setupPrinting(printing);
-  kiosk.leaveAfter((limitMs) => queue.finish(limitMs));
+  kiosk.beforeStop((limitMs) => queue.finish(limitMs));
   kiosk.printWith((sale, tickets) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ sale, clerk, tickets, ...queue.view().choice });
   });
-  queue.subscribe((view) => kiosk.tellPrinter(chosenPrinter(view)));
+  queue.subscribe((view) => kiosk.setPrinter(chosenPrinter(view)));
   publishQueue(queue);
 
   const otherRoutes = runningRoutes({

@@ -67,7 +67,7 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 }
 
 /** Connects the cache with the main process. Call it once, before the first query. */
-export function followKiosk(): void {
+export function subscribeToKiosk(): void {
   const position = (view?: KioskView) => `${view?.applied} ${view?.reserve?.unreported.length}`;
   /** The result of each route's last update. The cache can't be patched directly, because responses change it too. */
   const pushed = new Map<string, object>();

@@ -2,7 +2,7 @@ import { CalendarX, Plus, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { byDate } from '../../shared/domain/eventTimes';
+import { sortByDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
@@ -29,7 +29,7 @@ export function EventDialog({ event, view, onCancel, onClose }: EventDialogProps
   const { timeZone, currency } = view.site;
   /** The fields that were edited. All others follow the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>(() =>
-    event === null ? newFormLike(toEventForm(byDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
+    event === null ? newFormLike(toEventForm(sortByDate(view.events, siteTime())[0] ?? null, view.site, usesDecimalComma())) : {},
   );
   const saved = toEventForm(event, view.site, usesDecimalComma());
   const form = { ...saved, ...edits };

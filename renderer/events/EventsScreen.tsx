@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
 import type { EventState } from '../../shared/domain/events';
-import { byDate, eventPhase, isOver, type Phase } from '../../shared/domain/eventTimes';
-import { heldIn } from '../../shared/domain/holds';
+import { eventPhase, isOver, type Phase, sortByDate } from '../../shared/domain/eventTimes';
+import { countHeld } from '../../shared/domain/holds';
 import { useNow } from '../api/clock';
 import { stockLevel } from '../features/stock';
 import { toast } from '../features/Toast';
@@ -29,7 +29,7 @@ export function EventsScreen({ view }: { view: KioskView }) {
     const response = await change.run({ op: 'event', action });
     if (response !== null) toast(response.ok ? done : refusalError(response));
   };
-  const events = byDate(view.events, now);
+  const events = sortByDate(view.events, now);
   const current = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
   const coming = events.filter((event) => !isOver(event, now));
   const past = events.filter((event) => isOver(event, now));
@@ -136,7 +136,7 @@ function EventCard({ event, phase, view: { site }, onEdit, onClose, onOpen }: Ev
       <p className="event-card-count numeric">
         <strong>{messages.events.sold(formatNumber(event.sold), formatNumber(event.capacity))}</strong>
         <span>{messages.events.left(formatNumber(event.remaining))}</span>
-        {event.holds !== undefined && <span>{messages.holds.count(formatNumber(heldIn(event)))}</span>}
+        {event.holds !== undefined && <span>{messages.holds.count(formatNumber(countHeld(event)))}</span>}
         {event.inside !== undefined && <span>{messages.gate.inside(formatNumber(event.inside))}</span>}
       </p>
       <meter

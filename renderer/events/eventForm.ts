@@ -1,6 +1,6 @@
 import type { EventAction } from '../../shared/commands/event';
 import { MAX_CAPACITY, MAX_KEEP, MAX_PRICE_CENTS } from '../../shared/constants';
-import { isoAtSite, localInput } from '../../shared/domain/day';
+import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { parseMoney, plainMoney } from '../../shared/domain/money';
@@ -48,7 +48,7 @@ function priceText(cents: number, currency: string, comma: boolean): string {
 }
 
 export function toEventForm(event: EventState | null, { timeZone, currency }: FormSite, comma: boolean): EventForm {
-  const time = (at: string | undefined) => (at === undefined ? '' : localInput(at, timeZone));
+  const time = (at: string | undefined) => (at === undefined ? '' : toDateTimeInput(at, timeZone));
   const times = { starts: time(event?.starts), ends: time(event?.ends), salesEnd: time(event?.salesEnd) };
   if (event === null)
     return {
@@ -124,8 +124,8 @@ export function toEventAction(
       ...(quota === '' ? {} : { quota: Number(quota) }),
     });
   }
-  const changedTimes = TIMES.filter((time) => form[time] !== (event?.[time] === undefined ? '' : localInput(event[time], timeZone)));
-  const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : isoAtSite(form[time], timeZone)]));
+  const changedTimes = TIMES.filter((time) => form[time] !== (event?.[time] === undefined ? '' : toDateTimeInput(event[time], timeZone)));
+  const times = Object.fromEntries(changedTimes.map((time) => [time, form[time] === '' ? null : fromDateTimeInput(form[time], timeZone)]));
   if (event === null) {
     const made = {
       id: makeSlug(name, taken, 'event'),

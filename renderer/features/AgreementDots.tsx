@@ -1,10 +1,10 @@
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { messages } from '../messages';
 import { isMember, replicationState } from './members';
 
 interface AgreementDotsProps {
-  readonly kiosks: readonly KioskOnScreen[];
+  readonly kiosks: readonly KioskSummary[];
   readonly slot: Slot;
   /** Kiosks that had the entry earlier. Their dots stay lit. */
   readonly agreed?: readonly KioskId[];

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { MAX_REASON_LETTERS } from '../../shared/constants';
+import { REASON_LENGTH_MAX } from '../../shared/constants';
 import { computeRefund } from '../../shared/domain/takings';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
@@ -11,7 +11,7 @@ import { TextField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { OfflineDialog } from './OfflineDialog';
 import { isOffline } from './offline';
-import { severalEvents } from './orderText';
+import { spansSeveralEvents } from './orderText';
 import { toast } from './Toast';
 import { useAction } from './useAction';
 
@@ -98,7 +98,7 @@ export function VoidDialog({ sale, view, reason: given = '', event: only, onClos
             );
           })}
         </fieldset>
-        <TextField label={messages.voiding.otherReason} maxLength={MAX_REASON_LETTERS} value={reason} onValue={setReason} />
+        <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </DialogForm>
       <DialogActions
@@ -127,7 +127,7 @@ function ticketsLeft({ items }: SaleView): readonly TicketLeft[] {
   return items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
     tickets.flatMap((number, place) => {
       if (states[place] === 'void') return [];
-      const text = [number, ...(severalEvents(items) ? [eventName] : []), categoryName].join(' · ');
+      const text = [number, ...(spansSeveralEvents(items) ? [eventName] : []), categoryName].join(' · ');
       return [{ key: `${event} ${number}`, event, number, price, used: states[place] === 'used', text }];
     }),
   );

@@ -1,6 +1,6 @@
-import { type Day, dateInput, dayOn, dayRange } from '../../shared/domain/day';
+import { type Day, dayRange, parseDay, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { byDate } from '../../shared/domain/eventTimes';
+import { sortByDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { DateField } from '../input/DateField';
 import { messages } from '../messages';
@@ -16,7 +16,7 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
 
 /** Events as options, the next one first. */
 export function eventOptions(events: readonly EventState[]): readonly Option[] {
-  return byDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
+  return sortByDate(events, siteTime()).map(({ id, name }) => ({ value: id, label: name }));
 }
 
 /** The periods by which sales and reports can be filtered. */
@@ -31,13 +31,13 @@ export interface Period {
 
 /** Returns a period of this kind. For `day`, the date is today at first. */
 export function createPeriod(span: PeriodKind, now: number, timeZone: string): Period {
-  return { span, date: span === 'day' ? dateInput(now, timeZone) : '' };
+  return { span, date: span === 'day' ? toDateInput(now, timeZone) : '' };
 }
 
 /** Returns the start and end of a period in ms since 1970, or neither for all time. An incomplete date gives an empty range. */
 export function resolvePeriod({ span, date }: Period, now: number, timeZone: string): Partial<Day> {
   if (span === 'all') return {};
-  if (span === 'day') return dayOn(date, timeZone) ?? { from: 0, to: 0 };
+  if (span === 'day') return parseDay(date, timeZone) ?? { from: 0, to: 0 };
   return dayRange(now, timeZone, span === 'today' ? 0 : 1);
 }
 

@@ -39,13 +39,13 @@ export function soldText(
  * Describes a sale with its ticket numbers. Numbers are only unique within an event, so a sale for several events shows a count instead.
  */
 export function saleText(sale: string, items: readonly { readonly event: string }[], tickets: readonly number[]): string {
-  return severalEvents(items)
+  return spansSeveralEvents(items)
     ? messages.print.sale(sale, tickets.length)
     : messages.openSales.sale(sale, ticketRanges(tickets), tickets.length);
 }
 
 /** Reports whether the items are for more than one event. */
-export function severalEvents(items: readonly { readonly event: string }[]): boolean {
+export function spansSeveralEvents(items: readonly { readonly event: string }[]): boolean {
   return items.some(({ event }) => event !== items[0]?.event);
 }
 

@@ -1,5 +1,5 @@
 import type { EventState } from '../../shared/domain/events';
-import { byDate, isOver } from '../../shared/domain/eventTimes';
+import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 
 /** Below this number, or this share of the capacity, a warning is shown. */
 const LOW_COUNT = 10;
@@ -20,7 +20,7 @@ export function canBeSold(event: Pick<EventState, 'remaining' | 'capacity' | 'op
 }
 
 /** Returns the events with the tickets of this hold counted as available. */
-export function withHeld(events: readonly EventState[], hold: string | undefined): readonly EventState[] {
+export function includeHeld(events: readonly EventState[], hold: string | undefined): readonly EventState[] {
   return events.map((event) => {
     const held = event.holds?.find(({ id }) => id === hold);
     return held === undefined ? event : { ...event, remaining: event.remaining + held.n };
@@ -29,5 +29,5 @@ export function withHeld(events: readonly EventState[], hold: string | undefined
 
 /** The events to sell, the next one first. Those that are over are left out unless a manager has reopened them. @param now ms since 1970 */
 export function eventsOnSale(events: readonly EventState[], now: number): readonly EventState[] {
-  return byDate(events, now).filter((event) => event.open || !isOver(event, now));
+  return sortByDate(events, now).filter((event) => event.open || !isOver(event, now));
 }

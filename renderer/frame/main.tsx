@@ -1,10 +1,10 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { cached, followKiosk, PRELOADED, queryClient, routeQuery } from '../api/queries';
+import { cached, PRELOADED, queryClient, routeQuery, subscribeToKiosk } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
-import { catchScans } from '../input/useScan';
+import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
 import { App } from './App';
@@ -44,11 +44,11 @@ async function start(): Promise<void> {
   const loading = setTimeout(() => root.render(<Notice kind="loading" title={messages.state.loading} />), LOADING_AFTER_MS);
   // Load the font before the first render, so that the layout does not shift.
   const font = document.fonts.load('1em "Inter Variable"').catch(() => null);
-  followKiosk();
+  subscribeToKiosk();
   await Promise.all([...PRELOADED.map((route) => queryClient.prefetchQuery(routeQuery(route))), font]);
   applySettings();
   clearTimeout(loading);
-  catchScans();
+  interceptScans();
   root.render(
     <StrictMode>
       <KioskIdContext.Provider value={cached('view')?.kiosk.id ?? null}>

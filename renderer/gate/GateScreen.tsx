@@ -3,7 +3,7 @@ import { type FormEvent, useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
-import { CODE_LETTERS_MAX } from '../../shared/constants';
+import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { send } from '../api/call';
 import { siteTime } from '../api/clock';
 import { useSettings } from '../api/useSettings';
@@ -96,7 +96,7 @@ export function GateScreen({ view }: { view: KioskView }) {
               type="text"
               autoComplete="off"
               spellCheck={false}
-              maxLength={CODE_LETTERS_MAX}
+              maxLength={CODE_LENGTH_MAX}
               value={code}
               onChange={(typed) => setCode(typed.target.value)}
             />

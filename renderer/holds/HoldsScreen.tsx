@@ -1,10 +1,10 @@
 import { BookmarkPlus } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { isoAtSite, localInput } from '../../shared/domain/day';
+import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { byDate, type EventTimes, parseTime, salesEndTime } from '../../shared/domain/eventTimes';
+import { type EventTimes, parseTime, salesEndTime, sortByDate } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
 import { canBeSold } from '../features/stock';
 import { useAction } from '../features/useAction';
@@ -83,17 +83,17 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
   const [n, setN] = useState('2');
   const [event, setEvent] = useState('');
   // The chosen event stays in the list, so that the choice does not change under the clerk's finger.
-  const events = byDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
+  const events = sortByDate(view.events, siteTime()).filter((other) => canBeSold(other) || other.id === event);
   if (event === '' && events[0] !== undefined) setEvent(events[0].id);
   // The end of the hold follows the event's times until the clerk edits it.
-  const usual = localInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
+  const usual = toDateTimeInput(defaultHoldEnd(events.find(({ id }) => id === event) ?? {}, siteTime()), timeZone);
   const [until = usual, setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(n) ? Number(n) : 0;
   const ready = !busy && event !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const submit = async () => {
     if (!ready) return;
-    const action = { kind: 'make', event, n: count, for: name.trim(), until: isoAtSite(until, timeZone) } as const;
+    const action = { kind: 'make', event, n: count, for: name.trim(), until: fromDateTimeInput(until, timeZone) } as const;
     if ((await run({ op: 'hold', action }))?.ok) onClose();
   };
   return (
@@ -101,7 +101,7 @@ function HoldDialog({ view, onClose }: { view: KioskView; onClose: () => void })
       <p>{messages.holds.text}</p>
       <DialogForm onSubmit={submit}>
         <div className="form-pair">
-          <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LETTERS_MAX} value={name} onValue={setName} />
+          <TextField label={messages.common.name} autoCapitalize="words" maxLength={HOLDER_LENGTH_MAX} value={name} onValue={setName} />
           <TextField label={messages.sell.quantity} inputMode="numeric" value={n} onValue={setN} />
           <SelectField
             label={messages.sales.event}

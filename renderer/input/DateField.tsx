@@ -1,4 +1,4 @@
-import { dateInput } from '../../shared/domain/day';
+import { toDateInput } from '../../shared/domain/day';
 import { siteTime } from '../api/clock';
 
 interface DateFieldProps {
@@ -15,7 +15,7 @@ export function DateField({ label, type = 'datetime-local', timeZone, value, onV
   return (
     <label className="field day-field">
       <span>{label}</span>
-      <input type={type} data-today={dateInput(siteTime(), timeZone)} value={value} onChange={({ target }) => onValue(target.value)} />
+      <input type={type} data-today={toDateInput(siteTime(), timeZone)} value={value} onChange={({ target }) => onValue(target.value)} />
     </label>
   );
 }

@@ -20,7 +20,7 @@ export function useScan(onCode: (code: string) => void): void {
  * Intercepts a scanner's key presses, so that they type nothing, submit nothing and press no button. Barcodes that are not tickets only
  * reach fields that use `useScannerField`.
  */
-export function catchScans(): void {
+export function interceptScans(): void {
   let scan = NO_SCAN;
   let typing = NO_TYPING;
   /** The field with the focus, and its text before the scan. */

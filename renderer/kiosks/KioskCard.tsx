@@ -1,6 +1,6 @@
 import { Crown, Link2, Link2Off, Plus, Printer, ScrollText } from 'lucide-react';
 import type { ChosenPrinter } from '../../shared/api/printing';
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember, isOnline } from '../features/members';
@@ -10,7 +10,7 @@ import { Button } from '../ui/Button';
 const MS_PER_SECOND = 1_000;
 
 interface KioskCardProps {
-  readonly kiosk: KioskOnScreen;
+  readonly kiosk: KioskSummary;
   readonly blocked: boolean;
   readonly onAdd: () => void;
   readonly onReadmit: () => void;
@@ -98,7 +98,7 @@ function Actions({ kiosk: { id, standing, leader, linked }, blocked, onAdd, onRe
   }
 }
 
-function Facts({ kiosk }: { kiosk: KioskOnScreen }) {
+function Facts({ kiosk }: { kiosk: KioskSummary }) {
   const online = isOnline(kiosk);
   const Link = online ? Link2 : Link2Off;
   const heard = kiosk.heardMs === null ? '' : `, ${messages.kiosks.heard(Math.round(kiosk.heardMs / MS_PER_SECOND))}`;
@@ -124,7 +124,7 @@ function Facts({ kiosk }: { kiosk: KioskOnScreen }) {
   );
 }
 
-function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskOnScreen }) {
+function PrinterFact({ kiosk: { printer, linked } }: { kiosk: KioskSummary }) {
   if (!linked) return null;
   const good = printer === null || printer.state === 'ready' || printer.state === 'untold';
   return (

@@ -1,4 +1,4 @@
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import { isOnline } from '../features/members';
 import { messages } from '../messages';
 import { layOutKiosks, listLinks } from './mesh';
@@ -9,7 +9,7 @@ const MARGIN = 38;
 const NODE = 26;
 
 /** A picture of the connections between kiosks, with a text for screen readers. */
-export function MeshPicture({ kiosks }: { kiosks: readonly KioskOnScreen[] }) {
+export function MeshPicture({ kiosks }: { kiosks: readonly KioskSummary[] }) {
   const shown = kiosks.filter(({ standing, linked }) => linked || standing !== 'none');
   const places = layOutKiosks(shown.length, WIDTH, HEIGHT, MARGIN);
   const links = listLinks(shown);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import { layOutKiosks, listLinks } from './mesh';
 
-function kiosk(id: number, reaches: readonly number[] | null): KioskOnScreen {
+function kiosk(id: number, reaches: readonly number[] | null): KioskSummary {
   return {
     id,
     name: `Gate ${id}`,

@@ -1,4 +1,4 @@
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 
 /** Whether two kiosks reach each other, as far as either of them says. */
@@ -10,7 +10,7 @@ export interface MeshLink {
 }
 
 /** Lists the link between each pair of kiosks. A pair is left out if neither has reported its links. */
-export function listLinks(kiosks: readonly KioskOnScreen[]): readonly MeshLink[] {
+export function listLinks(kiosks: readonly KioskSummary[]): readonly MeshLink[] {
   const links: MeshLink[] = [];
   for (const [index, first] of kiosks.entries()) {
     for (const second of kiosks.slice(index + 1)) {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { KioskOnScreen } from '../../shared/api/service';
+import type { KioskSummary } from '../../shared/api/service';
 import { replicationState } from '../features/members';
-import { newsBetween } from './news';
+import { diffKiosks } from './news';
 
-const kiosk = (id: number, rest: Partial<KioskOnScreen> = {}) =>
-  ({ id, standing: 'member', linked: true, chosen: 7, ...rest }) as KioskOnScreen;
-const news = (before: KioskOnScreen[], after: KioskOnScreen[]) => newsBetween(before, after, 0).map((one) => `${one.kiosk} ${one.kind}`);
+const kiosk = (id: number, rest: Partial<KioskSummary> = {}) =>
+  ({ id, standing: 'member', linked: true, chosen: 7, ...rest }) as KioskSummary;
+const news = (before: KioskSummary[], after: KioskSummary[]) => diffKiosks(before, after, 0).map((one) => `${one.kiosk} ${one.kind}`);
 
 it('tells of a dead leader, and then of the next one', () => {
   expect(news([kiosk(1), kiosk(2, { leader: true })], [kiosk(1, { leader: true }), kiosk(2, { chosen: null })])).toEqual([

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { KioskOnScreen, KioskView } from '../../shared/api/service';
+import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { siteTime } from '../api/clock';
 import { isMember, isOnline } from '../features/members';
@@ -17,8 +17,8 @@ export interface News {
 }
 
 /** Lists the changes between two views. Connections come first, because they cause the other changes. */
-export function newsBetween(before: readonly KioskOnScreen[], after: readonly KioskOnScreen[], at: number): readonly News[] {
-  const where = (kind: News['kind'], holds: (kiosk: KioskOnScreen) => boolean, from: typeof before, to: typeof after) =>
+export function diffKiosks(before: readonly KioskSummary[], after: readonly KioskSummary[], at: number): readonly News[] {
+  const where = (kind: News['kind'], holds: (kiosk: KioskSummary) => boolean, from: typeof before, to: typeof after) =>
     to.filter((kiosk) => holds(kiosk) && !from.some((old) => old.id === kiosk.id && holds(old))).map(({ id }) => ({ kind, kiosk: id, at }));
   return [
     ...where('offline', isOnline, after, before),
@@ -33,9 +33,9 @@ export function newsBetween(before: readonly KioskOnScreen[], after: readonly Ki
 /** The latest news since the page was loaded, newest first. It begins with who is online and who leads. */
 export function useNews({ kiosks }: KioskView): readonly News[] {
   const [news, setNews] = useState<readonly News[]>([]);
-  const before = useRef<readonly KioskOnScreen[]>([]);
+  const before = useRef<readonly KioskSummary[]>([]);
   useEffect(() => {
-    const fresh = newsBetween(before.current, kiosks, siteTime()).toReversed();
+    const fresh = diffKiosks(before.current, kiosks, siteTime()).toReversed();
     before.current = kiosks;
     if (fresh.length > 0) setNews((old) => [...fresh, ...old].slice(0, NEWS_MAX));
   }, [kiosks]);

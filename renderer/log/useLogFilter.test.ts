@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
-import { afterRange, concerns, nextRange, type Range, type Scan, startScan } from './useLogFilter';
+import { afterRange, mentionsEvent, nextRange, type Range, type Scan, startScan } from './useLogFilter';
 
 /** Odd slots sell match, even ones final. Slot 1 founds the site with both. */
 function entry(slot: number): LogEntryView {
@@ -80,8 +80,8 @@ describe('the log filtered by event', () => {
 
   it('finds an event in any line of a buy', () => {
     const cart: LogEntryView = { ...entry(3), commands: [buy('match', 'final')] };
-    expect(concerns(cart, 'final')).toBe(true);
-    expect(concerns(entry(3), 'final')).toBe(false);
+    expect(mentionsEvent(cart, 'final')).toBe(true);
+    expect(mentionsEvent(entry(3), 'final')).toBe(false);
   });
 
   it('finds voided and cancelled sales', () => {
@@ -93,7 +93,7 @@ describe('the log filtered by event', () => {
       kind: 'batch',
       commands: [{ ...base, op: 'void', sale: '3.1', result: { ok: true, sale: '3.1', tickets: [4], items: sold, total: 0 } }],
     };
-    expect(concerns(undone, 'final')).toBe(true);
-    expect(concerns(undone, 'match')).toBe(false);
+    expect(mentionsEvent(undone, 'final')).toBe(true);
+    expect(mentionsEvent(undone, 'match')).toBe(false);
   });
 });

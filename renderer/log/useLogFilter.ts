@@ -39,7 +39,7 @@ export function nextRange(scan: Scan, applied: Slot, firstSlot: Slot, page: numb
 /** Adds the entries of `range`, oldest first. */
 export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryView[]): Scan {
   const found = entries
-    .filter((entry) => concerns(entry, scan.event))
+    .filter((entry) => mentionsEvent(entry, scan.event))
     .map(({ slot }) => slot)
     .reverse();
   if (range.from === scan.high + 1)
@@ -50,7 +50,7 @@ export function afterRange(scan: Scan, range: Range, entries: readonly LogEntryV
 }
 
 /** Whether an entry is about this event. */
-export function concerns(entry: LogEntryView, event: string): boolean {
+export function mentionsEvent(entry: LogEntryView, event: string): boolean {
   if (entry.events?.some(({ id }) => id === event)) return true;
   return entry.commands.some((command) => namedEvents(command).some((named) => named.event === event));
 }

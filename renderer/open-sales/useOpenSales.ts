@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ActionView } from '../../shared/api/actions';
-import type { ElsewhereSale } from '../../shared/api/ipc';
+import type { RemoteSale } from '../../shared/api/ipc';
 import type { SaleRef } from '../../shared/api/service';
 import { routeQuery } from '../api/queries';
 import { useUnwatchedActions } from '../features/useAction';
@@ -9,7 +9,7 @@ import { useUnwatchedActions } from '../features/useAction';
 export interface OpenSales {
   readonly actions: readonly ActionView[];
   readonly unprinted: readonly SaleRef[];
-  readonly elsewhere: readonly ElsewhereSale[];
+  readonly elsewhere: readonly RemoteSale[];
 }
 
 /**

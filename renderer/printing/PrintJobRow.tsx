@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import { ticketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
-import { severalEvents } from '../features/orderText';
+import { spansSeveralEvents } from '../features/orderText';
 import { OpenButton } from '../features/Toast';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
@@ -40,7 +40,7 @@ export function findJobError(job: PrintJobView, printers: readonly PrinterView[]
 
 /** Describes the tickets of a job by their numbers, or by their count if they are for several events. */
 function ticketsText({ tickets }: PrintJobView): string {
-  if (severalEvents(tickets)) return messages.common.tickets(tickets.length);
+  if (spansSeveralEvents(tickets)) return messages.common.tickets(tickets.length);
   return messages.print.jobTickets(ticketRanges(tickets.map(({ number }) => number)), tickets.length);
 }
 

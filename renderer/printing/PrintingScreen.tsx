@@ -1,6 +1,6 @@
 import { FileText, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ElsewhereSale } from '../../shared/api/ipc';
+import type { RemoteSale } from '../../shared/api/ipc';
 import { isInProgress, JOBS_LISTED_MAX, needsClerk, PAPERS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { useCall } from '../api/queries';
@@ -15,7 +15,7 @@ interface PrintingScreenProps {
   readonly view: KioskView;
   readonly queue: PrintQueueView;
   readonly unprinted: readonly SaleRef[];
-  readonly elsewhere: readonly ElsewhereSale[];
+  readonly elsewhere: readonly RemoteSale[];
   readonly onPrint: (sale: string) => void;
 }
 

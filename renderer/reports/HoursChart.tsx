@@ -87,7 +87,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
 
 /** Returns the chart's options. The colours are read on each redraw, because the theme can change. */
 function chartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string, style: CSSStyleDeclaration): uPlot.Options {
-  const colour = (name: string) => () => resolved(style.getPropertyValue(name));
+  const colour = (name: string) => () => resolveColor(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;
   const axis = { stroke: colour('--ink-quiet'), font, grid: { stroke: colour('--line'), width: 1, dash: [3, 5] }, ticks: { show: false } };
   const bars = uPlot.paths.bars!({ size: [0.7, 56], radius: 0.15 });
@@ -139,7 +139,7 @@ function chartOptions(unit: Bars['unit'], width: number, timeZone: string, curre
 }
 
 /** Resolves a custom property on an element: a canvas does not understand light-dark(). */
-function resolved(value: string): string {
+function resolveColor(value: string): string {
   const probe = document.createElement('span');
   probe.style.color = value;
   document.body.append(probe);

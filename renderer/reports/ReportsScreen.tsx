@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Figures, ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
-import { dateInput } from '../../shared/domain/day';
+import { toDateInput } from '../../shared/domain/day';
 import { siteTime, useNow } from '../api/clock';
 import { routeQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
@@ -44,7 +44,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         />
         <div className="page-actions">
           <CsvButton what={{ what: 'report', query }} />
-          <PdfButton name={`report-${query.from === undefined ? time.span : dateInput(query.from, timeZone)}`} />
+          <PdfButton name={`report-${query.from === undefined ? time.span : toDateInput(query.from, timeZone)}`} />
         </div>
       </div>
       <ErrorLine error={error} />

@@ -1,12 +1,12 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
 import { useState } from 'react';
-import { inCoins } from '../../shared/domain/money';
+import { roundToCoins } from '../../shared/domain/money';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Choice } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney, formatNarrowMoney } from '../ui/format';
-import { cashPart, likelyCash, type Tender } from './tender';
+import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
 /** How many banknote buttons fit between "exact" and "other", depending on the length of the longest label. */
 const NOTES_SHOWN = [
@@ -27,7 +27,7 @@ interface PaymentPanelProps {
 export function PaymentPanel({ tender, total, due, currency, onTender }: PaymentPanelProps) {
   const [typing, setTyping] = useState(false);
   // An empty cart shows the smallest notes, so that the row has no gaps.
-  const likely = likelyCash(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
+  const likely = suggestCashAmounts(Math.max(due, 1), currency, NOTES_SHOWN[0].notes);
   const letters = Math.max(...likely.map((note) => formatMoney(note, currency, true).length));
   const room = NOTES_SHOWN.find((shown) => letters <= shown.letters)?.notes ?? 1;
   const notes = likely.slice(0, room);
@@ -109,7 +109,7 @@ function CashDialog({ kind, total, currency, onCents, onClose }: CashDialogProps
   const [cents, setCents] = useState(0);
   const { given, partInCash, missing, change, charge } = messages.payment;
   const title = kind === 'cash' ? given : partInCash;
-  const valid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && inCoins(cents, currency) === cents;
+  const valid = kind === 'cash' ? cents >= total : cents > 0 && cents < total && roundToCoins(cents, currency) === cents;
   const rest = formatMoney(Math.max(0, total - cents), currency);
   const cashOutcome = valid ? change(formatMoney(cents - total, currency)) : missing(rest);
   return (

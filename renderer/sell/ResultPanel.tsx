@@ -7,7 +7,7 @@ import { AgreementDots } from '../features/AgreementDots';
 import { isOffline, localTicketsLeft } from '../features/offline';
 import { orderText } from '../features/orderText';
 import type { PrintProgress } from '../features/printStage';
-import { withHeld } from '../features/stock';
+import { includeHeld } from '../features/stock';
 import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -170,7 +170,7 @@ function Content({ state, view, ordering, onDismiss, ...props }: ResultPanelProp
       );
     }
     case 'refused': {
-      const offer = reducedOffer(state, withHeld(view.events, state.pending.order.hold));
+      const offer = reducedOffer(state, includeHeld(view.events, state.pending.order.hold));
       return (
         <>
           <Head icon={CircleX} title={messages.result.refused} />

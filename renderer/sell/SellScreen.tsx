@@ -5,7 +5,7 @@ import { useSaleView } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { isOffline, localEvents } from '../features/offline';
 import type { PrintProgress } from '../features/printStage';
-import { withHeld } from '../features/stock';
+import { includeHeld } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { NO_TYPING, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
@@ -40,7 +40,7 @@ interface SellScreenProps {
 }
 
 /** An order that is about to be submitted. */
-interface Wanted {
+interface OrderDraft {
   readonly cart: Cart;
   readonly tender: Tender;
   readonly hold: string | undefined;
@@ -49,7 +49,7 @@ interface Wanted {
 /** Choose an event and a number of tickets, then sell. A sale is only shown as sold once the log or the ledger says so. */
 export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenProps) {
   const { category, quantity, cart, hold } = order;
-  const events = withHeld(localEvents(view), hold?.id);
+  const events = includeHeld(localEvents(view), hold?.id);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
   const total = totalPrice(cart);
   const { currency } = view.site;
@@ -60,13 +60,13 @@ export function SellScreen({ view, order, sale, printing, onPrint }: SellScreenP
   const [voiding, setVoiding] = useState<string | null>(null);
   const toRefund = useSaleView(voiding);
   /** A cart that is being paid by card. */
-  const [charging, setCharging] = useState<Wanted | null>(null);
+  const [charging, setCharging] = useState<OrderDraft | null>(null);
   const [opening, setOpening] = useState(false);
-  const begin = (wanted: Wanted) => {
+  const begin = (wanted: OrderDraft) => {
     if (wanted.tender.kind === 'card' && totalPrice(wanted.cart) > 0) setCharging(wanted);
     else sellNow(wanted);
   };
-  const sellNow = ({ cart: wanted, tender, hold: from }: Wanted) => {
+  const sellNow = ({ cart: wanted, tender, hold: from }: OrderDraft) => {
     const expects = totalPrice(wanted);
     setCharging(null);
     sale.begin({ items: [...wanted], payment: toPayment(tender, expects), expects, ...(from === undefined ? {} : { hold: from }) });

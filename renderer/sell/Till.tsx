@@ -1,10 +1,10 @@
 import { TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/domain/events';
-import { inCoins } from '../../shared/domain/money';
+import { roundToCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
-import { countTickets, findShortage, repriced, totalPrice } from './cart';
+import { countTickets, findShortage, totalPrice, withCurrentPrices } from './cart';
 import { PaymentPanel } from './PaymentPanel';
 import type { DisabledReason } from './sellCheck';
 import { changeDue } from './tender';
@@ -39,10 +39,10 @@ export function Till({
 }: TillProps) {
   const n = countTickets(cart);
   const amount = formatMoney(total, currency);
-  const due = inCoins(total, currency);
+  const due = roundToCoins(total, currency);
   const change = changeDue(tender, due);
   const rounded = tender.kind === 'cash' && due !== total;
-  const today = repriced(cart, events);
+  const today = withCurrentPrices(cart, events);
   const short = findShortage(cart, events);
   const warning = disabledReason === null ? (away ?? (short && messages.sell.onlyLeft(short.remaining))) : null;
   return (

@@ -1,6 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
-import { type Cart, countsByEvent, countTickets, hasNewPrice, limitCart, lineQuantity, repriced, totalPrice, withLine } from './cart';
+import {
+  type Cart,
+  countsByEvent,
+  countTickets,
+  hasNewPrice,
+  limitCart,
+  lineQuantity,
+  totalPrice,
+  withCurrentPrices,
+  withLine,
+} from './cart';
 
 const cart: Cart = [
   { event: 'match', category: 'adult', n: 2, price: 1200 },
@@ -53,7 +63,7 @@ describe('a cart', () => {
     expect([totalPrice(told), hasNewPrice(told, events)]).toEqual([2000, true]);
     const more = withLine(told, { ...told[0]!, price: 1200 }, 3);
     expect([totalPrice(more), hasNewPrice(more, events)]).toEqual([3000, true]);
-    const now = repriced(told, events);
+    const now = withCurrentPrices(told, events);
     expect([totalPrice(now), hasNewPrice(now, events)]).toEqual([2400, false]);
     // No longer on sale: the log refuses it.
     expect(hasNewPrice([cart[1]!], events)).toBe(false);

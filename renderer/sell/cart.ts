@@ -36,13 +36,13 @@ export function findPrice({ event, category }: Pick<CartLine, 'event' | 'categor
 }
 
 /** Returns the cart with the current prices. */
-export function repriced(cart: Cart, events: readonly EventState[]): Cart {
+export function withCurrentPrices(cart: Cart, events: readonly EventState[]): Cart {
   return cart.map((line) => ({ ...line, price: findPrice(line, events) ?? line.price }));
 }
 
 /** Whether a price is no longer the one that the customer was told. */
 export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean {
-  return repriced(cart, events).some(({ price }, index) => price !== cart[index]!.price);
+  return withCurrentPrices(cart, events).some(({ price }, index) => price !== cart[index]!.price);
 }
 
 /** Returns the total in cents, at the prices that the customer was quoted. */

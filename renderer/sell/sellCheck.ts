@@ -2,7 +2,7 @@ import type { Connection, KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
-import { inCoins } from '../../shared/domain/money';
+import { roundToCoins } from '../../shared/domain/money';
 import { isOffline, unreachableTickets } from '../features/offline';
 import { canBeSold, stockLevel } from '../features/stock';
 import { messages } from '../messages';
@@ -101,7 +101,7 @@ export function findDisabledReason({
   if (hasNewPrice(cart, events)) return 'new_price';
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
-  return isShort(tender, inCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
+  return isShort(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
 }
 
 function hasQuota({ event, category }: Cart[number], events: readonly EventState[]): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changeDue, EXACT_CASH, isShort, likelyCash, toPayment } from './tender';
+import { changeDue, EXACT_CASH, isShort, suggestCashAmounts, toPayment } from './tender';
 
 describe('the cash given', () => {
   it('gives change only if it is more than the total', () => {
@@ -30,14 +30,14 @@ describe('the cash given', () => {
 
 describe('suggested amounts of cash', () => {
   it('are multiples of banknotes, ascending, without duplicates and without the total itself', () => {
-    expect(likelyCash(2400, 'USD', 4)).toEqual([2500, 3000, 4000, 5000]);
-    expect(likelyCash(2000, 'USD', 4)).toEqual([5000, 10_000]);
-    expect(likelyCash(12_050, 'EUR', 4)).toEqual([12_500, 13_000, 14_000, 15_000]);
-    expect(likelyCash(300, 'XTS', 2)).toEqual([500, 1000]);
-    expect(likelyCash(1200, 'JPY', 4)).toEqual([2000, 5000, 10_000]);
+    expect(suggestCashAmounts(2400, 'USD', 4)).toEqual([2500, 3000, 4000, 5000]);
+    expect(suggestCashAmounts(2000, 'USD', 4)).toEqual([5000, 10_000]);
+    expect(suggestCashAmounts(12_050, 'EUR', 4)).toEqual([12_500, 13_000, 14_000, 15_000]);
+    expect(suggestCashAmounts(300, 'XTS', 2)).toEqual([500, 1000]);
+    expect(suggestCashAmounts(1200, 'JPY', 4)).toEqual([2000, 5000, 10_000]);
   });
 
   it('are none if the total is 0', () => {
-    expect(likelyCash(0, 'USD', 4)).toEqual([]);
+    expect(suggestCashAmounts(0, 'USD', 4)).toEqual([]);
   });
 });

@@ -50,7 +50,7 @@ const OTHER_NOTES = [5, 10, 20, 50, 100];
 /**
  * Amounts that a customer is likely to give for this total: the next multiples of the usual notes. For 24.00 these are 25, 30, 40 and 50.
  */
-export function likelyCash(total: number, currency: string, most: number): readonly number[] {
+export function suggestCashAmounts(total: number, currency: string, most: number): readonly number[] {
   if (total <= 0) return [];
   const sums = (NOTES[currency] ?? OTHER_NOTES)
     .map((note) => note * centsPerUnit(currency))

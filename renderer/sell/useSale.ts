@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { Refusal, Response } from '../../shared/api/responses';
-import type { KioskOnScreen, KioskView, SaleView } from '../../shared/api/service';
+import type { KioskSummary, KioskView, SaleView } from '../../shared/api/service';
 import type { Order, PendingSale } from '../../shared/api/till';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
@@ -199,7 +199,7 @@ export function useSale(view: KioskView, ordering: boolean) {
   };
 }
 
-function useAgreed(kiosks: readonly KioskOnScreen[], slot: Slot | null): readonly KioskId[] {
+function useAgreed(kiosks: readonly KioskSummary[], slot: Slot | null): readonly KioskId[] {
   const [seen, setSeen] = useState<{ readonly slot: Slot; readonly ids: readonly KioskId[] }>();
   if (slot === null) return [];
   const ids = seen?.slot === slot ? seen.ids : [];

@@ -2,19 +2,19 @@ import { centsPerUnit, moneyFormat } from '../../shared/domain/money';
 import { messages } from '../messages';
 
 /** The formatters created so far, by locale and options. They are cached because they are slow to create. */
-const made = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
+const formatters = new Map<string, Intl.NumberFormat | Intl.DateTimeFormat>();
 
 function numbers(options: Intl.NumberFormatOptions): Intl.NumberFormat {
   const key = `${messages.locale}n${JSON.stringify(options)}`;
-  const format = made.get(key) ?? new Intl.NumberFormat(messages.locale, options);
-  made.set(key, format);
+  const format = formatters.get(key) ?? new Intl.NumberFormat(messages.locale, options);
+  formatters.set(key, format);
   return format as Intl.NumberFormat;
 }
 
 function dates(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${messages.locale}d${JSON.stringify(options)}`;
-  const format = made.get(key) ?? new Intl.DateTimeFormat(messages.locale, options);
-  made.set(key, format);
+  const format = formatters.get(key) ?? new Intl.DateTimeFormat(messages.locale, options);
+  formatters.set(key, format);
   return format as Intl.DateTimeFormat;
 }
 

@@ -1,7 +1,7 @@
 import type { Definition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
-import { CHANGING_OPTIONS, ParseError } from '../commands/parsing';
-import { closest, quoted } from '../commands/typedText';
+import { ParseError, REQUEST_OPTIONS } from '../commands/parsing';
+import { findClosestName, quote } from '../commands/typedText';
 import { requestIdSchema } from '../domain/ids';
 import type { Request } from './requests';
 
@@ -35,7 +35,7 @@ export const COMMAND_NAMES: readonly string[] = TYPED.map(({ op }) => op);
 export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   TYPED.map(({ op, help = [] }) => {
     const used = help.flatMap(({ use }) => use.match(/--[a-z-]+/g) ?? []);
-    return [op, [...new Set([...used, ...(changesState(op) ? CHANGING_OPTIONS.map((option) => `--${option}`) : [])])]];
+    return [op, [...new Set([...used, ...(changesState(op) ? REQUEST_OPTIONS.map((option) => `--${option}`) : [])])]];
   }),
 );
 
@@ -68,6 +68,6 @@ function givenId(words: readonly string[]): string | undefined {
 }
 
 function unknownCommand(op: string): string {
-  const near = closest(op, COMMAND_NAMES);
-  return `there is no command ${quoted(op)}; ${near === null ? 'try help' : `did you mean ${near}?`}`;
+  const near = findClosestName(op, COMMAND_NAMES);
+  return `there is no command ${quote(op)}; ${near === null ? 'try help' : `did you mean ${near}?`}`;
 }

@@ -58,7 +58,7 @@ export interface OpenSalesView {
   /** Committed sales of this kiosk that were not completely printed. */
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales of other kiosks, newest first. */
-  readonly elsewhere: readonly ElsewhereSale[];
+  readonly elsewhere: readonly RemoteSale[];
 }
 
 export interface ConsoleOutput {
@@ -70,14 +70,14 @@ export interface ConsoleOutput {
 }
 
 /** A file in the export folder. */
-export interface Exported {
+export interface ExportedFile {
   readonly file: string;
   /** Number of lines without the header. */
   readonly rows: number;
 }
 
 /** An unprinted sale of another kiosk. */
-export interface ElsewhereSale extends SaleRef {
+export interface RemoteSale extends SaleRef {
   /** True if the kiosk that made the sale is unreachable. */
   readonly away: boolean;
 }

@@ -17,7 +17,7 @@ export type Connection = 'starting' | 'selling' | 'waiting' | 'cut_off';
 
 export type { BootstrapWait, NotSelling };
 
-export interface KioskOnScreen {
+export interface KioskSummary {
   readonly id: KioskId;
   readonly name: string;
   readonly address: string;
@@ -73,7 +73,7 @@ export interface KioskView {
   readonly reached: number;
   readonly memberCount: number;
   readonly events: readonly EventState[];
-  readonly kiosks: readonly KioskOnScreen[];
+  readonly kiosks: readonly KioskSummary[];
   /** Who is signed in at this kiosk's window. */
   readonly session: SessionView;
   readonly applied: Slot;

@@ -5,7 +5,7 @@ import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { codeSchema, commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, gateOption, ParseError, requestOptions, split, ticketCode } from './parsing';
+import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const op = z.literal('admit');
 /** `undo` reverts the last scan, as if it had admitted nobody. */
@@ -71,14 +71,14 @@ export const admit = {
     const [out, undo, byManager] = FLAGS.map((flag) => words.includes(flag));
     if (out && undo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
     const rest = words.filter((word) => !FLAGS.includes(word));
-    const { positional, options } = split(rest, [...CHANGING_OPTIONS, 'event']);
+    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'event']);
     return {
       op: 'admit',
-      code: ticketCode(positional, 'admit'),
+      code: parseTicketCode(positional, 'admit'),
       ...(out ? { action: 'out' } : undo ? { action: 'undo' } : {}),
       ...(byManager ? { manager: true } : {}),
-      ...gateOption(options),
-      ...requestOptions(options),
+      ...parseGateOption(options),
+      ...parseRequestOptions(options),
     };
   },
   formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported }: ResponseTo<AdmitResult>) =>

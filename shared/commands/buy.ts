@@ -10,8 +10,17 @@ import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, holdId, money, name, ParseError, requestOptions, split, typedPayment } from './parsing';
-import { numeral, quoted } from './typedText';
+import {
+  ParseError,
+  parseAmount,
+  parseHoldId,
+  parseNameId,
+  parsePaymentKind,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  splitOptions,
+} from './parsing';
+import { parseDigits, quote } from './typedText';
 
 const op = z.literal('buy');
 const n = z.int().min(1).max(MAX_TICKETS_PER_BUY);
@@ -96,7 +105,7 @@ export const buy = {
     },
   ],
   parse(words, currency): BuyRequest {
-    const { positional, options } = split(words, [...CHANGING_OPTIONS, 'pay', 'given', 'expects', 'hold']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold']);
     const lines: string[][] = [[]];
     for (const word of positional) {
       if (word === '+') lines.push([]);
@@ -106,7 +115,7 @@ export const buy = {
     const items = lines.map(parseItem);
     const sum = items.reduce((before, item) => before + item.n, 0);
     if (sum > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(String(sum)));
-    return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...requestOptions(options) };
+    return { op: 'buy', items, ...parsePayment(options, currency), ...parseHold(options), ...parseRequestOptions(options) };
   },
   formatResponse({ items, sale, total, payment, remaining, event, requestId, unreported }: BuyResponse, currency): string {
     const sold = items.map((item) => `${formatTickets(item.tickets)} ${item.event}/${item.category}`).join(' + ');
@@ -131,10 +140,10 @@ function parseItem([count, what, ...more]: readonly string[], index: number): Bu
         ? `say how many: buy <n>, a whole number from 1 to ${MAX_TICKETS_PER_BUY}`
         : 'after + comes a number and event/category, for example + 2 match/child',
     );
-  if (more.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quoted(more.join(' '))}?`);
-  const tickets = numeral(count);
+  if (more.length > 0) throw new ParseError(`buy takes a number and event/category; what is ${quote(more.join(' '))}?`);
+  const tickets = parseDigits(count);
   if (Number.isNaN(tickets) || tickets < 1)
-    throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quoted(count)}`);
+    throw new ParseError(`the number of tickets is a whole number from 1 to ${MAX_TICKETS_PER_BUY}, not ${quote(count)}`);
   if (tickets > MAX_TICKETS_PER_BUY) throw new ParseError(tooMany(count));
   if (what !== undefined) return { n: tickets, ...eventCategory(what) };
   if (index > 0) throw new ParseError(`after + comes a number and event/category, for example + ${tickets} match/child`);
@@ -147,26 +156,26 @@ function tooMany(asked: string): string {
 
 function eventCategory(text: string): { event: string; category?: string } {
   const [event = '', category, ...more] = text.split('/');
-  if (more.length > 0) throw new ParseError(`say event/category, not ${quoted(text)}`);
-  name(event, 'event');
-  return category === undefined ? { event } : { event, category: name(category, 'category') };
+  if (more.length > 0) throw new ParseError(`say event/category, not ${quote(text)}`);
+  parseNameId(event, 'event');
+  return category === undefined ? { event } : { event, category: parseNameId(category, 'category') };
 }
 
 function parseHold(options: ReadonlyMap<string, string>): { hold?: string } {
   const hold = options.get('hold');
-  return hold === undefined ? {} : { hold: holdId(hold) };
+  return hold === undefined ? {} : { hold: parseHoldId(hold) };
 }
 
 function parsePayment(options: ReadonlyMap<string, string>, currency: string | null): { payment?: Payment; expects?: number } {
   const pay = options.get('pay');
   const given = options.get('given');
   const expects = options.get('expects');
-  const payment = typedPayment(pay ?? 'cash', currency);
+  const payment = parsePaymentKind(pay ?? 'cash', currency);
   if (given !== undefined && payment.kind !== 'cash') throw new ParseError(`--given is for cash; leave it out, or --pay ${pay}`);
-  const cash = given === undefined ? {} : { given: money(given, '--given', currency) };
+  const cash = given === undefined ? {} : { given: parseAmount(given, '--given', currency) };
   return {
     ...(pay === undefined && given === undefined ? {} : { payment: { ...payment, ...cash } }),
-    ...(expects === undefined ? {} : { expects: money(expects, '--expects', currency) }),
+    ...(expects === undefined ? {} : { expects: parseAmount(expects, '--expects', currency) }),
   };
 }
 

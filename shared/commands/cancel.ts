@@ -3,11 +3,11 @@ import { type RequestId, requestIdSchema } from '../domain/ids';
 import type { SoldItem } from '../domain/sales';
 import { withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
-import type { Applied, LoggedDefinition, Needed, ResponseTo } from './definition';
+import type { Applied, LoggedDefinition, RequiredPermission, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
-import { quoted } from './typedText';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
+import { quote } from './typedText';
 
 const fields = { op: z.literal('cancel'), target: requestIdSchema };
 const request = z.strictObject({ ...fields, ...requestFields });
@@ -30,7 +30,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
 export const cancel = {
   op: 'cancel',
   // Clerks can cancel only pending requests. A completed sale needs a refund, which appears in the shift's report.
-  permission: ({ target }: CancelRequest, who): Needed => {
+  permission: ({ target }: CancelRequest, who): RequiredPermission => {
     const open = who.openCommand(target);
     if (open === null) return 'operator';
     if (open.op === 'change') return 'kiosks';
@@ -46,13 +46,13 @@ export const cancel = {
     },
   ],
   parse(words): CancelRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [target, ...more] = positional;
     if (target === undefined) throw new ParseError('say which request: cancel <requestId>, the id that its answer had');
-    if (more.length > 0) throw new ParseError(`cancel takes one request id; what is ${quoted(more.join(' '))}?`);
+    if (more.length > 0) throw new ParseError(`cancel takes one request id; what is ${quote(more.join(' '))}?`);
     if (!requestIdSchema.safeParse(target).success)
-      throw new ParseError(`${quoted(target)} is no request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
-    const given = requestOptions(options);
+      throw new ParseError(`${quote(target)} is no request id: 1 to 64 of A-Z a-z 0-9 . _ : -`);
+    const given = parseRequestOptions(options);
     if (given.id === target) throw new ParseError('a request can not give itself up: leave out --id, or take another');
     return { op: 'cancel', target, ...given };
   },

@@ -4,8 +4,8 @@ import type { RequestId } from '../domain/ids';
 import { hostSchema, portSchema } from '../domain/site';
 import { type Applied, type Definition, type LoggedDefinition, logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, kioskAndAddress, ParseError, requestOptions, split, unexpectedWord } from './parsing';
-import { quoted } from './typedText';
+import { ParseError, parseKioskAndAddress, parseRequestOptions, REQUEST_OPTIONS, splitOptions, unexpectedWord } from './parsing';
+import { quote } from './typedText';
 
 const CHANGES = ['add', 'remove', 'readmit', 'leader', 'address'] as const;
 
@@ -67,11 +67,11 @@ export const change = {
   parse([word, ...words]): ChangeRequest {
     const kind = CHANGES.find((known) => known === word);
     if (kind === undefined) throw new ParseError(`say which change: change ${CHANGES.join('|')} <kiosk_id>${unexpectedWord(word)}`);
-    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (kind !== 'add' && kind !== 'address' && positional.length > 1)
-      throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quoted(positional.slice(1).join(' '))}?`);
+      throw new ParseError(`change ${kind} takes a kiosk id alone; what is ${quote(positional.slice(1).join(' '))}?`);
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
-    return { op: 'change', change: kind, ...kioskAndAddress(`change ${kind}`, positional), ...requestOptions(options) };
+    return { op: 'change', change: kind, ...parseKioskAndAddress(`change ${kind}`, positional), ...parseRequestOptions(options) };
   },
   formatResponse: ({ kiosk, members, inForce, requestId }: ChangeResponse) =>
     `kiosk ${kiosk}: done, members ${members.join(' ')}${inForce === undefined ? '' : `, in force from slot ${inForce}`} (${requestId})`,
@@ -100,8 +100,8 @@ export const addKiosk = {
     },
   ],
   parse(words): AddKioskRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
-    return { op: 'add_kiosk', ...kioskAndAddress('add_kiosk', positional), ...requestOptions(options) };
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    return { op: 'add_kiosk', ...parseKioskAndAddress('add_kiosk', positional), ...parseRequestOptions(options) };
   },
   formatResponse: change.formatResponse,
 } as const satisfies Definition;

@@ -5,17 +5,17 @@ import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
-  CHANGING_OPTIONS,
-  freeText,
-  NAME_LETTERS_MAX,
-  onlyWord,
+  NAME_LENGTH_MAX,
   ParseError,
-  requestOptions,
-  split,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  singleArgument,
+  splitFreeText,
+  splitOptions,
   titleCase,
   unexpectedWord,
 } from './parsing';
-import { quoted } from './typedText';
+import { quote } from './typedText';
 
 /** Builds the schema of an action. `pin` is the schema of a plain PIN (in a request) or a hashed one (in the log). */
 const actionSchema = <Pin extends z.ZodType>(pin: Pin) =>
@@ -72,33 +72,33 @@ export const clerk = {
     { use: 'clerk disable|enable <id>', does: 'can not, or can, sign in' },
   ],
   parse([kind, ...words]): ClerkRequest {
-    const { before, text } = freeText(words, 'name', NAME_LETTERS_MAX);
-    const { positional, options } = split(before, [...CHANGING_OPTIONS, 'pin', 'may']);
+    const { before, text } = splitFreeText(words, 'name', NAME_LENGTH_MAX);
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pin', 'may']);
     const pin = options.get('pin');
     const may = options.get('may');
     if (pin !== undefined && !pinSchema.safeParse(pin).success) throw new ParseError('--pin is 4 to 12 digits');
-    const given = requestOptions(options);
+    const given = parseRequestOptions(options);
     switch (kind) {
       case 'add': {
-        const target = clerkId(positional, kind);
+        const target = parseClerkId(positional, kind);
         if (pin === undefined) throw new ParseError('say a PIN of 4 to 12 digits: --pin PIN');
-        const permissions: Permission[] = may === undefined ? ['sell', 'reprint', 'admit'] : permitted(may);
+        const permissions: Permission[] = may === undefined ? ['sell', 'reprint', 'admit'] : parsePermissions(may);
         return { op: 'clerk', action: { kind, target, name: text ?? titleCase(target), permissions, pin }, ...given };
       }
       case 'change': {
-        const target = clerkId(positional, kind);
+        const target = parseClerkId(positional, kind);
         if (pin === undefined && may === undefined && text === undefined)
           throw new ParseError('say what is to be changed: --pin, --may or --name');
         const changed = {
           ...(text === undefined ? {} : { name: text }),
-          ...(may === undefined ? {} : { permissions: permitted(may) }),
+          ...(may === undefined ? {} : { permissions: parsePermissions(may) }),
           ...(pin === undefined ? {} : { pin }),
         };
         return { op: 'clerk', action: { kind, target, ...changed }, ...given };
       }
       case 'disable':
       case 'enable': {
-        const target = clerkId(positional, kind);
+        const target = parseClerkId(positional, kind);
         if (pin !== undefined || may !== undefined || text !== undefined)
           throw new ParseError(`clerk ${kind} takes a clerk alone; change the rest with: clerk change ${target}`);
         return { op: 'clerk', action: { kind: 'change', target, active: kind === 'enable' }, ...given };
@@ -115,19 +115,19 @@ export const clerk = {
   }),
 } as const satisfies LoggedDefinition;
 
-function clerkId(positional: readonly string[], kind: string): string {
-  const id = onlyWord(positional, `say which clerk: clerk ${kind} <id>`);
+function parseClerkId(positional: readonly string[], kind: string): string {
+  const id = singleArgument(positional, `say which clerk: clerk ${kind} <id>`);
   if (!clerkIdSchema.safeParse(id).success)
-    throw new ParseError(`${quoted(id)} is no clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
+    throw new ParseError(`${quote(id)} is no clerk id: 1 to 64 letters, digits, dots, dashes and underscores, and not "operator"`);
   return id;
 }
 
-function permitted(text: string): Permission[] {
+function parsePermissions(text: string): Permission[] {
   if (text === 'all') return [...PERMISSIONS];
   return text.split(',').map((word) => {
     const permission = PERMISSIONS.find((known) => known === word);
     if (permission === undefined)
-      throw new ParseError(`there is no permission ${quoted(word)}; permissions: all, or some of ${PERMISSIONS.join(',')}`);
+      throw new ParseError(`there is no permission ${quote(word)}; permissions: all, or some of ${PERMISSIONS.join(',')}`);
     return permission;
   });
 }

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import type { Definition } from './definition';
-import { noArguments } from './parsing';
+import { parseWithoutArguments } from './parsing';
 
 export const stop = {
   op: 'stop',
   permission: 'kiosks',
   request: z.strictObject({ op: z.literal('stop') }),
   help: [{ use: 'stop', does: 'hand leadership over and leave in order' }],
-  parse: (words) => noArguments('stop', words),
+  parse: (words) => parseWithoutArguments('stop', words),
   formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
 } as const satisfies Definition;
 
@@ -16,7 +16,7 @@ export const exit = {
   permission: 'kiosks',
   request: z.strictObject({ op: z.literal('exit') }),
   help: [{ use: 'exit', does: 'a hard kill, as a power cut' }],
-  parse: (words) => noArguments('exit', words),
+  parse: (words) => parseWithoutArguments('exit', words),
   formatResponse: (_: { readonly ok: true; readonly op: 'exit' }) => 'killed, as by a power cut',
 } as const satisfies Definition;
 
@@ -25,6 +25,6 @@ export const help = {
   permission: 'clerk',
   request: z.strictObject({ op: z.literal('help') }),
   help: [{ use: 'help', does: 'this list' }],
-  parse: (words) => noArguments('help', words),
+  parse: (words) => parseWithoutArguments('help', words),
   formatResponse: ({ text }: { readonly ok: true; readonly op: 'help'; readonly text: string }) => text,
 } as const satisfies Definition;

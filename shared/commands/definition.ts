@@ -7,10 +7,10 @@ import type { NotDone } from '../i18n/messages';
 /**
  * What a command from the window requires: a permission, any signed-in clerk, or the operator (for which a manager's PIN is not enough).
  */
-export type Needed = Permission | 'clerk' | 'operator';
+export type RequiredPermission = Permission | 'clerk' | 'operator';
 
 /** The clerk at the window, and that clerk's open shift. */
-export interface Who {
+export interface ClerkContext {
   readonly id: string;
   readonly shift: number | null;
   /** Returns a command of this kiosk whose outcome is unknown, or null. */
@@ -23,7 +23,7 @@ export interface Who {
  */
 export interface Definition {
   readonly op: string;
-  readonly permission: Needed | ((request: never, who: Who) => Needed);
+  readonly permission: RequiredPermission | ((request: never, who: ClerkContext) => RequiredPermission);
   readonly request: z.ZodObject;
   /** For commands that can be typed: the lines in `help`, and the parser of the words after the name. */
   readonly help?: readonly { readonly use: string; readonly does: string }[];

@@ -6,20 +6,20 @@ import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
-  CHANGING_OPTIONS,
-  freeText,
-  money,
-  NAME_LETTERS_MAX,
-  name,
-  onlyWord,
+  NAME_LENGTH_MAX,
   ParseError,
+  parseAmount,
   parseInteger,
-  requestOptions,
-  split,
+  parseNameId,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  singleArgument,
+  splitFreeText,
+  splitOptions,
   titleCase,
   unexpectedWord,
 } from './parsing';
-import { quoted } from './typedText';
+import { quote } from './typedText';
 
 const changedTime = eventSchema.shape.starts.unwrap().nullable().optional();
 
@@ -94,14 +94,14 @@ export const event = {
     const changing = kind === 'create' || kind === 'change';
     if (!changing && kind !== 'open' && kind !== 'close' && kind !== 'cancel')
       throw new ParseError(`say what to do with which event: event create|open|close|cancel|change <id>${unexpectedWord(kind)}`);
-    const { before, text } = changing ? freeText(words, 'name', NAME_LETTERS_MAX) : { before: words, text: undefined };
-    const { positional, options } = split(before, [
-      ...CHANGING_OPTIONS,
+    const { before, text } = changing ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
+    const { positional, options } = splitOptions(before, [
+      ...REQUEST_OPTIONS,
       ...(changing ? ['capacity', 'price', 'quota', 'reentry', 'keep', ...TIMES.keys()] : []),
     ]);
-    const id = name(onlyWord(positional, `say which event: event ${kind} <id>`), 'event');
-    const action = changing ? detailed(kind, id, text, options, currency) : { kind, event: id };
-    return { op: 'event', action, ...requestOptions(options) };
+    const id = parseNameId(singleArgument(positional, `say which event: event ${kind} <id>`), 'event');
+    const action = changing ? parseEventDetails(kind, id, text, options, currency) : { kind, event: id };
+    return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id, requestId }: ResponseTo<EventResult>) => `event ${id}: done (${requestId})`,
   view: logView({
@@ -121,7 +121,7 @@ const TIMES = new Map([
   ['sales-end', 'salesEnd'],
 ]);
 
-function detailed(
+function parseEventDetails(
   kind: 'create' | 'change',
   id: string,
   text: string | undefined,
@@ -130,7 +130,7 @@ function detailed(
 ): EventAction {
   const size = options.get('capacity');
   const price = options.get('price');
-  const limits = quotas(options.get('quota'));
+  const limits = parseQuotas(options.get('quota'));
   const times = <T>(read: (text: string, option: string) => T) =>
     Object.fromEntries(
       [...TIMES].flatMap(([option, field]) => {
@@ -140,11 +140,11 @@ function detailed(
     );
   const keep = options.get('keep');
   const settings = { ...parseReentry(options), ...(keep === undefined ? {} : { keep: parseInteger(keep, '--keep', 0, MAX_KEEP) }) };
-  const changed = times((given, option) => (given === 'none' ? null : time(given, option)));
+  const changed = times((given, option) => (given === 'none' ? null : parseEventTime(given, option)));
   const capacity = size === undefined ? undefined : parseInteger(size, '--capacity', 1, MAX_CAPACITY);
   if (kind === 'create') {
     if (capacity === undefined) throw new ParseError('say how many tickets there are: --capacity N');
-    const priced = price === undefined ? [{ category: 'adult', price: 0 }] : prices(price, currency);
+    const priced = price === undefined ? [{ category: 'adult', price: 0 }] : parsePrices(price, currency);
     const stray = limits.find(({ category }) => !priced.some((each) => each.category === category));
     if (stray !== undefined) throw new ParseError(`--quota names the category ${stray.category}, but --price does not`);
     const categories = priced.map((each) => {
@@ -152,7 +152,7 @@ function detailed(
       return { id: each.category, name: titleCase(each.category), price: each.price, ...(quota === null ? {} : { quota }) };
     });
     const created = { id, name: text ?? titleCase(id), capacity, categories };
-    return { kind, event: { ...created, ...settings, ...times((text, option) => time(text, option)) } };
+    return { kind, event: { ...created, ...settings, ...times((text, option) => parseEventTime(text, option)) } };
   }
   if (
     text === undefined &&
@@ -169,7 +169,7 @@ function detailed(
     event: id,
     ...(text === undefined ? {} : { name: text }),
     ...(capacity === undefined ? {} : { capacity }),
-    ...(price === undefined ? {} : { prices: prices(price, currency) }),
+    ...(price === undefined ? {} : { prices: parsePrices(price, currency) }),
     ...(limits.length === 0 ? {} : { quotas: limits }),
     ...changed,
     ...settings,
@@ -180,31 +180,34 @@ function detailed(
 function parseReentry(options: ReadonlyMap<string, string>): { reentry?: boolean } {
   const given = options.get('reentry');
   if (given === undefined) return {};
-  if (given !== 'yes' && given !== 'no') throw new ParseError(`--reentry is yes or no, not ${quoted(given)}`);
+  if (given !== 'yes' && given !== 'no') throw new ParseError(`--reentry is yes or no, not ${quote(given)}`);
   return { reentry: given === 'yes' };
 }
 
-function prices(text: string, currency: string | null): { category: string; price: number }[] {
+function parsePrices(text: string, currency: string | null): { category: string; price: number }[] {
   return text.split(',').map((pair) => {
     const [category = '', price, ...more] = pair.split('=');
     if (price === undefined || more.length > 0)
-      throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12.50,child=5, not ${quoted(pair)}`);
-    return { category: name(category, 'category'), price: money(price, `the price of ${category}`, currency) };
+      throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12.50,child=5, not ${quote(pair)}`);
+    return { category: parseNameId(category, 'category'), price: parseAmount(price, `the price of ${category}`, currency) };
   });
 }
 
-function quotas(text: string | undefined): { category: string; quota: number | null }[] {
+function parseQuotas(text: string | undefined): { category: string; quota: number | null }[] {
   return (text?.split(',') ?? []).map((pair) => {
     const [category = '', quota, ...more] = pair.split('=');
-    if (quota === undefined || more.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quoted(pair)}`);
-    return { category: name(category, 'category'), quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY) };
+    if (quota === undefined || more.length > 0) throw new ParseError(`--quota is CATEGORY=N, for example child=20, not ${quote(pair)}`);
+    return {
+      category: parseNameId(category, 'category'),
+      quota: quota === 'none' ? null : parseInteger(quota, '--quota', 1, MAX_CAPACITY),
+    };
   });
 }
 
-function time(text: string, option: string): string {
+function parseEventTime(text: string, option: string): string {
   const parsed = eventSchema.shape.starts.safeParse(text);
   if (!parsed.success || parsed.data === undefined)
-    throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quoted(text)}`);
+    throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quote(text)}`);
   return parsed.data;
 }
 

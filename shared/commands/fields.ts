@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { kioskIdSchema, slotSchema } from '../ballot';
-import { CODE_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
+import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { clerkIdSchema } from '../domain/clerks';
 import { clerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
@@ -47,7 +47,7 @@ export const ticketsOrReceipt = [
 ] as const;
 
 /** The text of a ticket's QR code. */
-export const codeSchema = z.string().trim().min(1).max(CODE_LETTERS_MAX);
+export const codeSchema = z.string().trim().min(1).max(CODE_LENGTH_MAX);
 
 /** Fields of a command that may have to recall reserves. */
 export const recallFields = {

@@ -1,13 +1,23 @@
 import { z } from 'zod';
-import { HOLDER_LETTERS_MAX, MAX_TICKETS_PER_BUY } from '../constants';
+import { HOLDER_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, freeText, holdId, name, onlyWord, ParseError, parseInteger, requestOptions, split } from './parsing';
-import { quoted } from './typedText';
+import {
+  ParseError,
+  parseHoldId,
+  parseInteger,
+  parseNameId,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  singleArgument,
+  splitFreeText,
+  splitOptions,
+} from './parsing';
+import { quote } from './typedText';
 
 /** A time of day such as 18:30, which means its next occurrence in the site's time zone. */
 const CLOCK = /^([01]\d|2[0-3]):[0-5]\d$/;
@@ -70,21 +80,21 @@ export const hold = {
   ],
   parse(words): HoldRequest {
     if (words[0] === 'release') {
-      const { positional, options } = split(words.slice(1), CHANGING_OPTIONS);
-      const id = onlyWord(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
-      return { op: 'hold', action: { kind: 'release', hold: holdId(id) }, ...requestOptions(options) };
+      const { positional, options } = splitOptions(words.slice(1), REQUEST_OPTIONS);
+      const id = singleArgument(positional, 'say which hold: hold release <hold>, for example hold release 12.1');
+      return { op: 'hold', action: { kind: 'release', hold: parseHoldId(id) }, ...parseRequestOptions(options) };
     }
-    const { before, text } = freeText(words, 'for', HOLDER_LETTERS_MAX);
-    const { positional, options } = split(before, [...CHANGING_OPTIONS, 'until']);
+    const { before, text } = splitFreeText(words, 'for', HOLDER_LENGTH_MAX);
+    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until']);
     const [count, event, ...more] = positional;
     const time = options.get('until');
     if (count === undefined || time === undefined || text === undefined || more.length > 0)
       throw new ParseError('say how many, until when and for whom: hold 4 match --until 18:30 --for Smith');
     if (!request.shape.action.options[0].shape.until.safeParse(time).success)
-      throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quoted(time)}`);
+      throw new ParseError(`--until is a time such as 18:30 or 2026-11-28T18:30:00-08:00, not ${quote(time)}`);
     const tickets = parseInteger(count, 'the number of tickets', 1, MAX_TICKETS_PER_BUY);
-    const named = event === undefined ? {} : { event: name(event, 'event') };
-    return { op: 'hold', action: { kind: 'make', ...named, n: tickets, for: text, until: time }, ...requestOptions(options) };
+    const named = event === undefined ? {} : { event: parseNameId(event, 'event') };
+    return { op: 'hold', action: { kind: 'make', ...named, n: tickets, for: text, until: time }, ...parseRequestOptions(options) };
   },
   formatResponse: ({ hold: id, event, n: tickets, until: time, remaining, requestId }: ResponseTo<HoldResult>) =>
     `hold ${id}: ${tickets} of ${event} until ${time}, ${remaining} left for others (${requestId})`,

@@ -4,7 +4,7 @@ import { reserveSaleSchema } from '../domain/reserves';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, ParseError, requestOptions, split } from './parsing';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { type Report, reportText } from './settle';
 
 const op = z.literal('import');
@@ -27,9 +27,9 @@ export const importLedger = {
   since: () => RESERVES_VERSION,
   help: [{ use: 'import <full path of ledger.db>', does: 'enter the sales that a lost kiosk made from its reserve' }],
   parse(words): ImportRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     if (positional.length === 0) throw new ParseError('say which file: import <full path of ledger.db>');
-    return { op: 'import', file: positional.join(' '), ...requestOptions(options) };
+    return { op: 'import', file: positional.join(' '), ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<ImportResult>) => `imported: ${reportText(response)} (${response.requestId})`,
   view: logView({

@@ -1,26 +1,26 @@
 import { kioskIdSchema } from '../ballot';
-import { CODE_LETTERS_MAX, MAX_CAPACITY } from '../constants';
+import { CODE_LENGTH_MAX, MAX_CAPACITY } from '../constants';
 import { CLERK_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { parseMoney, plainMoney } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
 import { MAX_TIMEOUT_MS } from './fields';
-import { numeral, quoted } from './typedText';
+import { parseDigits, quote } from './typedText';
 
 /** The options that every command accepts if it changes the state. */
-export const CHANGING_OPTIONS = ['id', 'timeout', 'clerk'];
-export const NAME_LETTERS_MAX = 120;
+export const REQUEST_OPTIONS = ['id', 'timeout', 'clerk'];
+export const NAME_LENGTH_MAX = 120;
 
 /** The error for an invalid command line. `parseLine` catches it and returns its message. */
 export class ParseError extends Error {}
 
 /** Parses the options that all changing commands have. @throws ParseError */
-export function requestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
+export function parseRequestOptions(options: ReadonlyMap<string, string>): { id?: string; timeoutMs?: number; clerk?: string } {
   const id = options.get('id');
   const timeout = options.get('timeout');
   const clerk = options.get('clerk');
   if (id !== undefined && !requestIdSchema.safeParse(id).success)
-    throw new ParseError(`--id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not ${quoted(id)}`);
+    throw new ParseError(`--id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not ${quote(id)}`);
   if (clerk !== undefined && clerk.length > CLERK_MAX) throw new ParseError(`--clerk takes at most ${CLERK_MAX} letters`);
   return {
     ...(id === undefined ? {} : { id }),
@@ -30,7 +30,7 @@ export function requestOptions(options: ReadonlyMap<string, string>): { id?: str
 }
 
 /** Separates options (`--id x` or `--id=x`) from positional words. @throws ParseError for an unknown, repeated or empty option */
-export function split(words: readonly string[], known: readonly string[]): { positional: string[]; options: Map<string, string> } {
+export function splitOptions(words: readonly string[], known: readonly string[]): { positional: string[]; options: Map<string, string> } {
   const positional: string[] = [];
   const options = new Map<string, string>();
   for (let index = 0; index < words.length; index += 1) {
@@ -41,7 +41,7 @@ export function split(words: readonly string[], known: readonly string[]): { pos
     }
     const [option = '', inline] = word.slice(2).split(/=(.*)/s);
     if (!known.includes(option))
-      throw new ParseError(`there is no option ${quoted(`--${option}`)} here; options: ${known.map((other) => `--${other}`).join(' ')}`);
+      throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: ${known.map((other) => `--${other}`).join(' ')}`);
     if (options.has(option)) throw new ParseError(`--${option} is given twice`);
     if (inline === undefined) index += 1;
     const value = inline ?? words[index];
@@ -53,29 +53,29 @@ export function split(words: readonly string[], known: readonly string[]): { pos
 
 /** Parses an integer in [min, max]. `option` and `unit` appear in the error message. @throws ParseError */
 export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
-  const value = numeral(text);
+  const value = parseDigits(text);
   if (Number.isNaN(value) || value < min || value > max) {
     const range = max === Number.MAX_SAFE_INTEGER ? `from ${min} on` : `from ${min} to ${max}${unit}`;
-    throw new ParseError(`${option} is a whole number ${range}, not ${quoted(text)}`);
+    throw new ParseError(`${option} is a whole number ${range}, not ${quote(text)}`);
   }
   return value;
 }
 
-export function name(text: string, what: string): string {
+export function parseNameId(text: string, what: string): string {
   if (!nameIdSchema.safeParse(text).success)
-    throw new ParseError(`${quoted(text)} is no ${what} id: 1 to 64 letters, digits, dots, dashes and underscores`);
+    throw new ParseError(`${quote(text)} is no ${what} id: 1 to 64 letters, digits, dots, dashes and underscores`);
   return text;
 }
 
-export function saleId(text: string): string {
+export function parseSaleId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
-    throw new ParseError(`${quoted(text)} is no sale: it has a slot and a number, for example 12.1`);
+    throw new ParseError(`${quote(text)} is no sale: it has a slot and a number, for example 12.1`);
   return text;
 }
 
-export function holdId(text: string): string {
+export function parseHoldId(text: string): string {
   if (!saleIdSchema.safeParse(text).success)
-    throw new ParseError(`${quoted(text)} is no hold: it has a slot and a number, for example 12.1; show lists them`);
+    throw new ParseError(`${quote(text)} is no hold: it has a slot and a number, for example 12.1; show lists them`);
   return text;
 }
 
@@ -83,31 +83,31 @@ export function holdId(text: string): string {
 export class CurrencyNeeded extends Error {}
 
 /** Parses an amount of money and returns it in cents. @throws ParseError or CurrencyNeeded */
-export function money(text: string, what: string, currency: string | null): number {
+export function parseAmount(text: string, what: string, currency: string | null): number {
   if (currency === null) throw new CurrencyNeeded();
   const amount = centsSchema.safeParse(parseMoney(text, currency));
   if (amount.success) return amount.data;
   const [most, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => plainMoney(cents, currency));
-  throw new ParseError(`${what} is an amount up to ${most}, for example ${example}, not ${quoted(text)}`);
+  throw new ParseError(`${what} is an amount up to ${most}, for example ${example}, not ${quote(text)}`);
 }
 
 /** The kinds of payment that take no amount. */
 const PAYMENTS = ['cash', 'card', 'free'] as const;
 
 /** Parses a kind of payment, or `cash=10,card` for a part in cash. */
-export function typedPayment(text: string, currency: string | null): Payment {
+export function parsePaymentKind(text: string, currency: string | null): Payment {
   const [, part] = /^cash=(.*),card$/.exec(text) ?? [];
-  if (part !== undefined) return { kind: 'split', cash: money(part, 'the part in cash', currency) };
+  if (part !== undefined) return { kind: 'split', cash: parseAmount(part, 'the part in cash', currency) };
   const kind = PAYMENTS.find((known) => known === text);
-  if (kind === undefined) throw new ParseError(`a payment is ${PAYMENTS.join(', ')} or cash=MONEY,card, not ${quoted(text)}`);
+  if (kind === undefined) throw new ParseError(`a payment is ${PAYMENTS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
   return { kind };
 }
 
 /** Splits off an option such as `--reason`, whose value is the rest of the line. @throws ParseError */
-export function freeText(
+export function splitFreeText(
   words: readonly string[],
   option: string,
-  lettersMax: number,
+  maxLength: number,
 ): { readonly before: readonly string[]; readonly text: string | undefined } {
   const at = words.findIndex((word) => word === `--${option}` || word.startsWith(`--${option}=`));
   if (at === -1) return { before: words, text: undefined };
@@ -117,28 +117,28 @@ export function freeText(
     .slice(`--${option}`.length + 1)
     .trim();
   if (text === '') throw new ParseError(`--${option} needs a text`);
-  if (text.length > lettersMax) throw new ParseError(`--${option} takes at most ${lettersMax} letters`);
+  if (text.length > maxLength) throw new ParseError(`--${option} takes at most ${maxLength} letters`);
   return { before: words.slice(0, at), text };
 }
 
 /** Returns the only positional word. @throws ParseError with the message `otherwise` if there is none, or more than one */
-export function onlyWord(positional: readonly string[], otherwise: string): string {
+export function singleArgument(positional: readonly string[], otherwise: string): string {
   const [word, ...more] = positional;
   if (word === undefined) throw new ParseError(otherwise);
-  if (more.length > 0) throw new ParseError(`${otherwise}; what is ${quoted(more.join(' '))}?`);
+  if (more.length > 0) throw new ParseError(`${otherwise}; what is ${quote(more.join(' '))}?`);
   return word;
 }
 
-export function ticketCode(positional: readonly string[], op: string): string {
-  const text = onlyWord(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
-  if (text.length > CODE_LETTERS_MAX) throw new ParseError(`a code has at most ${CODE_LETTERS_MAX} letters`);
+export function parseTicketCode(positional: readonly string[], op: string): string {
+  const text = singleArgument(positional, `say which code: ${op} <code>, as it is printed on the ticket`);
+  if (text.length > CODE_LENGTH_MAX) throw new ParseError(`a code has at most ${CODE_LENGTH_MAX} letters`);
   return text;
 }
 
 /** Parses `--event`, which selects the event that a gate admits. */
-export function gateOption(options: ReadonlyMap<string, string>): { gate?: string } {
+export function parseGateOption(options: ReadonlyMap<string, string>): { gate?: string } {
   const event = options.get('event');
-  return event === undefined ? {} : { gate: name(event, 'event') };
+  return event === undefined ? {} : { gate: parseNameId(event, 'event') };
 }
 
 /** Derives a display name from an id: `first-night` becomes "First night". */
@@ -148,40 +148,40 @@ export function titleCase(id: string): string {
 }
 
 export function unexpectedWord(kind: string | undefined): string {
-  return kind === undefined ? '' : `, not ${quoted(kind)}`;
+  return kind === undefined ? '' : `, not ${quote(kind)}`;
 }
 
 /** Parses a command without arguments. */
-export function noArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
-  if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quoted(words.join(' '))}?`);
+export function parseWithoutArguments<Op extends string>(op: Op, words: readonly string[]): { op: Op } {
+  if (words.length > 0) throw new ParseError(`${op} stands alone; what is ${quote(words.join(' '))}?`);
   return { op };
 }
 
 /** Parses a kiosk id and an optional host:port. `command` appears in error messages. @throws ParseError */
-export function kioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
+export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, where, ...more] = positional;
   if (id === undefined) throw new ParseError(`say which kiosk: ${command} <kiosk_id>, a whole number from 1 to 255`);
-  if (more.length > 0) throw new ParseError(`${command} takes a kiosk id and host:port; what is ${quoted(more.join(' '))}?`);
-  const kiosk = kioskIdSchema.safeParse(numeral(id));
-  if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quoted(id)}`);
-  return where === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...address(where) };
+  if (more.length > 0) throw new ParseError(`${command} takes a kiosk id and host:port; what is ${quote(more.join(' '))}?`);
+  const kiosk = kioskIdSchema.safeParse(parseDigits(id));
+  if (!kiosk.success) throw new ParseError(`a kiosk id is a whole number from 1 to 255, not ${quote(id)}`);
+  return where === undefined ? { kiosk: kiosk.data } : { kiosk: kiosk.data, ...parseAddress(where) };
 }
 
 /** Parses host:port. An IPv6 address is in brackets. */
-function address(text: string): { host: string; port: number } {
+function parseAddress(text: string): { host: string; port: number } {
   const [, six, plain, digits = ''] = /^(?:\[([^\]]*)\]|([^:]*)):([^:]*)$/.exec(text) ?? [];
   const host = six ?? plain ?? '';
-  const port = portSchema.safeParse(numeral(digits));
+  const port = portSchema.safeParse(parseDigits(digits));
   const good = six === undefined ? hostSchema.safeParse(host).success : hostSchema.safeParse(host).success && six.includes(':');
   if (!good || !port.success)
     throw new ParseError(
-      `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quoted(text)}`,
+      `an address is host:port with a port from 1 to 65535, for example 127.0.0.1:7404 or [::1]:7404, not ${quote(text)}`,
     );
   return { host, port: port.data };
 }
 
 /** Parses `event=N`, which names an event and a ticket number. @throws ParseError */
-export function eventUpTo(word: string): { event: string; upTo: number } {
+export function parseEventUpTo(word: string): { event: string; upTo: number } {
   const [event = '', upTo = ''] = word.split(/=(.*)/s);
-  return { event: name(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
+  return { event: parseNameId(event, 'event'), upTo: parseInteger(upTo, `${event}=N`, 0, MAX_CAPACITY) };
 }

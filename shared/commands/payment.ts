@@ -6,7 +6,7 @@ import { paymentText } from './buy';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, ParseError, requestOptions, saleId, split, typedPayment } from './parsing';
+import { ParseError, parsePaymentKind, parseRequestOptions, parseSaleId, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const fields = { op: z.literal('payment'), sale: saleIdSchema, payment: paymentSchema };
 const request = z.strictObject({ ...fields, ...requestFields });
@@ -29,11 +29,11 @@ export const payment = {
   command,
   help: [{ use: 'payment <sale> cash|card|cash=MONEY,card', does: 'correct how a sale was paid, until its shift is closed' }],
   parse(words, currency): PaymentRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [sale, kind, ...more] = positional;
     if (sale === undefined || kind === undefined || more.length > 0)
       throw new ParseError('say which sale, and how it was paid: payment <sale> cash|card, for example payment 12.1 card');
-    return { op: 'payment', sale: saleId(sale), payment: typedPayment(kind, currency), ...requestOptions(options) };
+    return { op: 'payment', sale: parseSaleId(sale), payment: parsePaymentKind(kind, currency), ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, total, payment: paid, requestId }: ResponseTo<PaymentResult>, currency) =>
     `sale ${sale}: ${plainMoney(total, currency)}${paymentText(paid, total, currency) || ' in cash'} (${requestId})`,

@@ -3,7 +3,7 @@ import type { KioskId } from '../ballot';
 import { MAX_CAPACITY } from '../constants';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { eventUpTo, name, ParseError } from './parsing';
+import { ParseError, parseEventUpTo, parseNameId } from './parsing';
 
 const request = z.strictObject({
   op: z.literal('recover'),
@@ -47,9 +47,9 @@ export const recover = {
   ],
   parse([site, ...words]): RecoverRequest {
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
-    const meant = { op: 'recover', site: name(site, 'site') } as const;
+    const meant = { op: 'recover', site: parseNameId(site, 'site') } as const;
     if (words.join() === 'nothing-since') return { ...meant, nothingSince: true };
-    const heldBack = words.map(eventUpTo);
+    const heldBack = words.map(parseEventUpTo);
     return heldBack.length === 0 ? meant : { ...meant, heldBack };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type PaymentKind, plainMoney } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { name, onlyWord, split } from './parsing';
+import { parseNameId, singleArgument, splitOptions } from './parsing';
 
 const request = z.strictObject({ op: z.literal('refunds'), event: nameIdSchema.optional() });
 
@@ -39,8 +39,11 @@ export const refunds = {
   request,
   help: [{ use: 'refunds [event]', does: 'what is left to refund of cancelled events; void refunds it' }],
   parse(words): RefundsRequest {
-    const { positional } = split(words, []);
-    return { op: 'refunds', ...(positional.length === 0 ? {} : { event: name(onlyWord(positional, 'refunds takes one event'), 'event') }) };
+    const { positional } = splitOptions(words, []);
+    return {
+      op: 'refunds',
+      ...(positional.length === 0 ? {} : { event: parseNameId(singleArgument(positional, 'refunds takes one event'), 'event') }),
+    };
   },
   formatResponse({ due, sales, tickets, total, cash }: RefundsResponse, currency: string): string {
     if (sales === 0) return 'nothing is left to refund';

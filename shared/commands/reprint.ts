@@ -3,7 +3,7 @@ import { type RequestId, saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Definition } from './definition';
 import { requestFields, ticketsSchema } from './fields';
-import { CHANGING_OPTIONS, onlyWord, requestOptions, saleId, split } from './parsing';
+import { parseRequestOptions, parseSaleId, REQUEST_OPTIONS, singleArgument, splitOptions } from './parsing';
 
 const request = z.strictObject({
   op: z.literal('reprint'),
@@ -30,9 +30,9 @@ export const reprint = {
   request,
   help: [{ use: 'reprint <sale> [--id ID] [--timeout MS]', does: 'print its tickets again, marked COPY n' }],
   parse(words): ReprintRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
-    const sale = saleId(onlyWord(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
-    return { op: 'reprint', sale, ...requestOptions(options) };
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+    const sale = parseSaleId(singleArgument(positional, 'say which sale: reprint <sale>, for example reprint 12.1'));
+    return { op: 'reprint', sale, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, copies, requestId }: ReprintResponse) =>
     `sale ${sale}: ${copies.length} on the way to the printer, ${copiesText(copies)} (${requestId})`,

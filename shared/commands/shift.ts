@@ -1,13 +1,23 @@
 import { z } from 'zod';
-import { MAX_REASON_LETTERS } from '../constants';
+import { REASON_LENGTH_MAX } from '../constants';
 import { shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
-import type { Counted } from '../domain/shifts';
+import type { DrawerCount } from '../domain/shifts';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, freeText, money, onlyWord, ParseError, parseInteger, requestOptions, split, unexpectedWord } from './parsing';
+import {
+  ParseError,
+  parseAmount,
+  parseInteger,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  singleArgument,
+  splitFreeText,
+  splitOptions,
+  unexpectedWord,
+} from './parsing';
 
 const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
   z.discriminatedUnion('kind', [
@@ -19,7 +29,7 @@ const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
       kind: z.enum(['in', 'out']),
       shift,
       cents: centsSchema.min(1),
-      reason: z.string().trim().min(1).max(MAX_REASON_LETTERS),
+      reason: z.string().trim().min(1).max(REASON_LENGTH_MAX),
     }),
   ]);
 
@@ -36,7 +46,7 @@ export interface ShiftResult extends Applied<'shift'> {
   /** Cash that should be in the drawer now. */
   readonly expected: number;
   /** The cash count, if the shift was closed. */
-  readonly closed?: Counted;
+  readonly closed?: DrawerCount;
 }
 export type ShiftResponse = ResponseTo<ShiftResult>;
 
@@ -54,25 +64,25 @@ export const shift = {
     { use: 'shift in|out <money> [--shift N] --reason TEXT', does: 'cash put into the drawer, or taken out' },
   ],
   parse([kind, ...words], currency): ShiftRequest {
-    const { before, text: reason } = freeText(words, 'reason', MAX_REASON_LETTERS);
+    const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
     switch (kind) {
       case 'open': {
-        const { positional, options } = split(words, CHANGING_OPTIONS);
-        const float = amount(positional, 'say how much cash is in the drawer: shift open <money>', currency);
-        return { op: 'shift', action: { kind, float }, ...requestOptions(options) };
+        const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+        const float = parseCash(positional, 'say how much cash is in the drawer: shift open <money>', currency);
+        return { op: 'shift', action: { kind, float }, ...parseRequestOptions(options) };
       }
       case 'close': {
-        const { positional, options } = split(words, [...CHANGING_OPTIONS, 'shift']);
-        const counted = amount(positional, 'say how much cash was counted: shift close <money>', currency);
-        return { op: 'shift', action: { kind, ...parseShiftNumber(options), counted }, ...requestOptions(options) };
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
+        const counted = parseCash(positional, 'say how much cash was counted: shift close <money>', currency);
+        return { op: 'shift', action: { kind, ...parseShiftNumber(options), counted }, ...parseRequestOptions(options) };
       }
       case 'in':
       case 'out': {
-        const { positional, options } = split(before, [...CHANGING_OPTIONS, 'shift']);
-        const cents = amount(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
+        const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'shift']);
+        const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, currency);
         if (cents === 0) throw new ParseError('0 is no movement of cash');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');
-        return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...requestOptions(options) };
+        return { op: 'shift', action: { kind, ...parseShiftNumber(options), cents, reason }, ...parseRequestOptions(options) };
       }
       default:
         throw new ParseError(`say what to do with the drawer: shift open|close|in|out <money>${unexpectedWord(kind)}`);
@@ -92,8 +102,8 @@ export const shift = {
   }),
 } as const satisfies LoggedDefinition;
 
-function amount(positional: readonly string[], otherwise: string, currency: string | null): number {
-  return money(onlyWord(positional, otherwise), 'that', currency);
+function parseCash(positional: readonly string[], otherwise: string, currency: string | null): number {
+  return parseAmount(singleArgument(positional, otherwise), 'that', currency);
 }
 
 function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: number } {
@@ -101,7 +111,7 @@ function parseShiftNumber(options: ReadonlyMap<string, string>): { shift?: numbe
   return number === undefined ? {} : { shift: parseInteger(number, '--shift', 1, 0xffff_ffff) };
 }
 
-function countedText({ z: report, expected, counted, difference }: Counted, currency: string): string {
+function countedText({ z: report, expected, counted, difference }: DrawerCount, currency: string): string {
   const [due, there, odd] = [expected, counted, difference].map((cents) => plainMoney(cents, currency));
   return `closed, Z report ${report}: ${due} expected, ${there} counted, difference ${odd}`;
 }

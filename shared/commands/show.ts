@@ -4,8 +4,8 @@ import type { EventState } from '../domain/events';
 import type { ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { Definition } from './definition';
-import { name, ParseError, parseInteger, split } from './parsing';
-import { quoted } from './typedText';
+import { ParseError, parseInteger, parseNameId, splitOptions } from './parsing';
+import { quote } from './typedText';
 
 /** The maximum number of log entries in one response. */
 export const SHOW_ENTRIES_MAX = 10_000;
@@ -49,14 +49,14 @@ export const show = {
   request,
   help: [{ use: 'show [event] [--from SLOT] [--last N]', does: 'the state, then the committed log' }],
   parse(words): ShowRequest {
-    const { positional, options } = split(words, ['from', 'last']);
+    const { positional, options } = splitOptions(words, ['from', 'last']);
     const [event, ...more] = positional;
-    if (more.length > 0) throw new ParseError(`show takes one event; what is ${quoted(more.join(' '))}?`);
+    if (more.length > 0) throw new ParseError(`show takes one event; what is ${quote(more.join(' '))}?`);
     const from = options.get('from');
     const last = options.get('last');
     return {
       op: 'show',
-      ...(event === undefined ? {} : { event: name(event, 'event') }),
+      ...(event === undefined ? {} : { event: parseNameId(event, 'event') }),
       ...(from === undefined ? {} : { from: parseInteger(from, '--from', 1, Number.MAX_SAFE_INTEGER) }),
       ...(last === undefined ? {} : { last: parseInteger(last, '--last', 1, SHOW_ENTRIES_MAX) }),
     };

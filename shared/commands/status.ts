@@ -4,7 +4,7 @@ import type { OwnReserve, ReserveView } from '../domain/reserves';
 import { reserveLine } from '../i18n/reserveText';
 import type { Definition } from './definition';
 import { ParseError } from './parsing';
-import { quoted } from './typedText';
+import { quote } from './typedText';
 
 const request = z.strictObject({
   op: z.literal('status'),
@@ -52,7 +52,7 @@ export const status = {
   help: [{ use: 'status [--watch]', does: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' }],
   parse(words): StatusRequest {
     if (words.length === 1 && words[0] === '--watch') return { op: 'status', watch: true };
-    if (words.length > 0) throw new ParseError(`status stands alone, or with --watch; what is ${quoted(words.join(' '))}?`);
+    if (words.length > 0) throw new ParseError(`status stands alone, or with --watch; what is ${quote(words.join(' '))}?`);
     return { op: 'status' };
   },
   formatResponse(response: StatusResponse): string {

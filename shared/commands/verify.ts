@@ -3,7 +3,7 @@ import { nameIdSchema } from '../domain/site';
 import { checkText } from './admit';
 import type { Definition } from './definition';
 import { codeSchema } from './fields';
-import { gateOption, split, ticketCode } from './parsing';
+import { parseGateOption, parseTicketCode, splitOptions } from './parsing';
 
 const request = z.strictObject({ op: z.literal('verify'), code: codeSchema, gate: nameIdSchema.optional() });
 
@@ -29,8 +29,8 @@ export const verify = {
   request,
   help: [{ use: 'verify <code> [--event ID]', does: 'would it be let in? needs no network' }],
   parse(words): VerifyRequest {
-    const { positional, options } = split(words, ['event']);
-    return { op: 'verify', code: ticketCode(positional, 'verify'), ...gateOption(options) };
+    const { positional, options } = splitOptions(words, ['event']);
+    return { op: 'verify', code: parseTicketCode(positional, 'verify'), ...parseGateOption(options) };
   },
   formatResponse: ({ number, event, sale, check, checked, unreported }: VerifyResponse) =>
     `good${checkText(check)}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; its sale is not known at this kiosk yet'}`,

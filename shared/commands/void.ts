@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_REASON_LETTERS, MAX_TICKETS_PER_BUY } from '../constants';
+import { MAX_CAPACITY, MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../constants';
 import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
 import { plainMoney } from '../domain/money';
 import { centsSchema } from '../domain/payment';
@@ -11,13 +11,22 @@ import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields, ticketsSchema } from './fields';
-import { CHANGING_OPTIONS, freeText, name, ParseError, parseInteger, requestOptions, saleId, split } from './parsing';
-import { quoted } from './typedText';
+import {
+  ParseError,
+  parseInteger,
+  parseNameId,
+  parseRequestOptions,
+  parseSaleId,
+  REQUEST_OPTIONS,
+  splitFreeText,
+  splitOptions,
+} from './parsing';
+import { quote } from './typedText';
 
 const fields = {
   op: z.literal('void'),
   sale: saleIdSchema,
-  reason: z.string().max(MAX_REASON_LETTERS).optional(),
+  reason: z.string().max(REASON_LENGTH_MAX).optional(),
   /** Set if a manager has approved the request, which allows used tickets to be refunded. */
   manager: z.literal(true).optional(),
   /** Set if clerks undo their own sale within a minute, which needs no manager. */
@@ -74,22 +83,22 @@ export const voidSale = {
     },
   ],
   parse(words): VoidRequest {
-    const { before, text: reason } = freeText(words, 'reason', MAX_REASON_LETTERS);
-    const { positional, options } = split(
+    const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
+    const { positional, options } = splitOptions(
       before.filter((word) => word !== '--manager'),
-      [...CHANGING_OPTIONS, 'ticket'],
+      [...REQUEST_OPTIONS, 'ticket'],
     );
     const [sale, ...more] = positional;
     if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12.1');
-    if (more.length > 0) throw new ParseError(`void takes one sale; what is ${quoted(more.join(' '))}?`);
+    if (more.length > 0) throw new ParseError(`void takes one sale; what is ${quote(more.join(' '))}?`);
     const tickets = options.get('ticket');
     return {
       op: 'void',
-      sale: saleId(sale),
+      sale: parseSaleId(sale),
       ...(tickets === undefined ? {} : { tickets: tickets.split(',').map(parseTicket) }),
       ...(before.includes('--manager') ? { manager: true } : {}),
       ...(reason === undefined ? {} : { reason }),
-      ...requestOptions(options),
+      ...parseRequestOptions(options),
     };
   },
   formatResponse: ({ sale, tickets, used, refund, requestId }: VoidResponse, currency) =>
@@ -109,9 +118,9 @@ export const voidSale = {
 /** Parses a number, or event/number. */
 function parseTicket(text: string): { event?: string; number: number } {
   const [last = '', event, ...more] = text.split('/').reverse();
-  if (more.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quoted(text)}`);
+  if (more.length > 0) throw new ParseError(`--ticket is a number or event/number, not ${quote(text)}`);
   const number = parseInteger(last, '--ticket', 1, MAX_CAPACITY);
-  return event === undefined ? { number } : { event: name(event, 'event'), number };
+  return event === undefined ? { number } : { event: parseNameId(event, 'event'), number };
 }
 
 function refundText({ cash, card }: Takings, currency: string): string {

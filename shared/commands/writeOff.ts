@@ -7,7 +7,7 @@ import { numbersText } from '../i18n/reserveText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
 import { commandFields, requestFields } from './fields';
-import { CHANGING_OPTIONS, eventUpTo, ParseError, requestOptions, split } from './parsing';
+import { ParseError, parseEventUpTo, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const fields = {
   op: z.literal('write-off'),
@@ -47,12 +47,12 @@ export const writeOff = {
     { use: 'write-off <reserve> stolen', does: 'free nothing, and refuse its unreported tickets at the gates' },
   ],
   parse(words): WriteOffRequest {
-    const { positional, options } = split(words, CHANGING_OPTIONS);
+    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
     const [reserve = '', ...pairs] = positional;
     if (!reserveIdSchema.safeParse(reserve).success)
       throw new ParseError('say which reserve, as status lists it: for example write-off 12.1 match=17');
-    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(eventUpTo);
-    return { op: 'write-off', reserve, soldUpTo, ...requestOptions(options) };
+    const soldUpTo = pairs.join() === 'stolen' ? 'stolen' : pairs.map(parseEventUpTo);
+    return { op: 'write-off', reserve, soldUpTo, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<WriteOffResult>) =>
     `reserve ${response.reserve} is written off: ${outcomeText(response)} (${response.requestId})`,

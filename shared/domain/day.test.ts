@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dateInput, dayOn, dayRange, isoAtSite, localInput, nextClock } from './day';
+import { dayRange, fromDateTimeInput, nextTimeOfDay, parseDay, toDateInput, toDateTimeInput } from './day';
 
 const ZONE = 'America/Los_Angeles';
 const at = (iso: string) => Date.parse(iso);
@@ -20,10 +20,10 @@ describe('a day of the site', () => {
 
 describe('a date field', () => {
   it('is a day at the site, or nothing while it is incomplete', () => {
-    expect(dayOn('2026-11-01', ZONE)).toEqual({ from: at('2026-11-01T00:00:00-07:00'), to: at('2026-11-02T00:00:00-08:00') });
-    for (const half of ['', '2026-11', '2026-13-01', 'today']) expect(dayOn(half, ZONE)).toBeNull();
-    expect(dateInput(at('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
-    expect(dayOn(dateInput(at('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayRange(at('2026-11-29T03:30:00Z'), ZONE, 0));
+    expect(parseDay('2026-11-01', ZONE)).toEqual({ from: at('2026-11-01T00:00:00-07:00'), to: at('2026-11-02T00:00:00-08:00') });
+    for (const half of ['', '2026-11', '2026-13-01', 'today']) expect(parseDay(half, ZONE)).toBeNull();
+    expect(toDateInput(at('2026-11-29T03:30:00Z'), ZONE)).toBe('2026-11-28');
+    expect(parseDay(toDateInput(at('2026-11-29T03:30:00Z'), ZONE), ZONE)).toEqual(dayRange(at('2026-11-29T03:30:00Z'), ZONE, 0));
   });
 });
 
@@ -37,13 +37,13 @@ describe('a day whose midnight the clocks skip', () => {
 
 describe('a date and time field', () => {
   it('uses the site’s time zone, with the offset at that time', () => {
-    expect(localInput('2026-11-29T03:00:00Z', ZONE)).toBe('2026-11-28T19:00');
-    expect(isoAtSite('2026-11-28T19:00', ZONE)).toBe('2026-11-28T19:00:00-08:00');
-    expect(isoAtSite('2026-07-01T19:00', ZONE)).toBe('2026-07-01T19:00:00-07:00');
-    expect(isoAtSite('2026-07-01T19:00', 'Asia/Kolkata')).toBe('2026-07-01T19:00:00+05:30');
+    expect(toDateTimeInput('2026-11-29T03:00:00Z', ZONE)).toBe('2026-11-28T19:00');
+    expect(fromDateTimeInput('2026-11-28T19:00', ZONE)).toBe('2026-11-28T19:00:00-08:00');
+    expect(fromDateTimeInput('2026-07-01T19:00', ZONE)).toBe('2026-07-01T19:00:00-07:00');
+    expect(fromDateTimeInput('2026-07-01T19:00', 'Asia/Kolkata')).toBe('2026-07-01T19:00:00+05:30');
     // This time does not exist, because the clocks skip it. It is read as one hour later.
-    expect(at(isoAtSite('2026-03-08T02:30', ZONE))).toBe(at('2026-03-08T03:30:00-07:00'));
-    expect(isoAtSite('2026-07-01T19:00', 'UTC')).toBe('2026-07-01T19:00:00+00:00');
+    expect(at(fromDateTimeInput('2026-03-08T02:30', ZONE))).toBe(at('2026-03-08T03:30:00-07:00'));
+    expect(fromDateTimeInput('2026-07-01T19:00', 'UTC')).toBe('2026-07-01T19:00:00+00:00');
   });
 });
 
@@ -54,6 +54,6 @@ describe('a time of day', () => {
     // The clocks change on the night in between.
     ['2026-10-31T20:00:00-07:00', '2026-11-01T18:30:00-08:00'],
   ])('after %s is the next one, %s', (now, next) => {
-    expect(nextClock('18:30', at(now), ZONE)).toBe(next);
+    expect(nextTimeOfDay('18:30', at(now), ZONE)).toBe(next);
   });
 });

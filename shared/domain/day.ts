@@ -53,32 +53,32 @@ export function dayRange(now: number, timeZone: string, daysAgo: number): Day {
 }
 
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
-export function dayOn(date: string, timeZone: string): Day | null {
+export function parseDay(date: string, timeZone: string): Day | null {
   const midnight = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;
   return Number.isNaN(midnight) ? null : dayFrom(midnight, timeZone);
 }
 
 /** Formats a time, in ms since 1970, as the value of a date input. */
-export function dateInput(at: number, timeZone: string): string {
+export function toDateInput(at: number, timeZone: string): string {
   return new Date(wallClock(at, timeZone)).toISOString().slice(0, 10);
 }
 
 /** Converts an ISO 8601 time to the value of a `datetime-local` input, such as `2026-11-28T19:00`. */
-export function localInput(iso: string, timeZone: string): string {
+export function toDateTimeInput(iso: string, timeZone: string): string {
   return new Date(wallClock(Date.parse(iso), timeZone)).toISOString().slice(0, 16);
 }
 
 /** Returns the next occurrence of a local time of day, such as `18:30`, as ISO 8601 with offset. */
-export function nextClock(time: string, now: number, timeZone: string): string {
+export function nextTimeOfDay(time: string, now: number, timeZone: string): string {
   const [today, tomorrow] = [0, -1].map((daysAgo) => {
     const { from } = dayRange(now, timeZone, daysAgo);
-    return isoAtSite(`${dateInput(from, timeZone)}T${time}`, timeZone);
+    return fromDateTimeInput(`${toDateInput(from, timeZone)}T${time}`, timeZone);
   });
   return Date.parse(today!) > now ? today! : tomorrow!;
 }
 
 /** Converts the value of a `datetime-local` input to ISO 8601, with the offset that the time zone has then. */
-export function isoAtSite(local: string, timeZone: string): string {
+export function fromDateTimeInput(local: string, timeZone: string): string {
   const wall = Date.parse(`${local}:00Z`);
   const at = wallTimeToEpoch(wall, timeZone);
   const minutes = Math.round((wall - at) / 60_000);

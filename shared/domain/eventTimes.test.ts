@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { byDate, type EventTimes, eventPhase, isOnDay, isOver, salesEndTime } from './eventTimes';
+import { type EventTimes, eventPhase, isOnDay, isOver, salesEndTime, sortByDate } from './eventTimes';
 
 const starts = '2026-12-18T19:00:00-08:00';
 const at = (time: string) => Date.parse(`2026-12-${time}-08:00`);
@@ -36,7 +36,7 @@ describe('the life of an event', () => {
   it('lists the next event first, and past ones last', () => {
     const on = (day: string) => ({ id: day, starts: `2026-12-${day}T19:00:00-08:00` });
     const events: ({ id: string } & EventTimes)[] = [on('01'), on('10'), { id: 'parking' }, on('30'), on('18')];
-    expect(byDate(events, at('18T12:00:00')).map(({ id }) => id)).toEqual(['18', '30', 'parking', '10', '01']);
+    expect(sortByDate(events, at('18T12:00:00')).map(({ id }) => id)).toEqual(['18', '30', 'parking', '10', '01']);
   });
 });
 

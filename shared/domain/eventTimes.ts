@@ -55,7 +55,7 @@ export function eventPhase(event: EventTimes & { readonly open: boolean; readonl
 }
 
 /** Sorts events for display at `now` (ms since 1970): upcoming ones by date, then undated ones, then past ones with the latest first. */
-export function byDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
+export function sortByDate<E extends EventTimes>(events: readonly E[], now: number): readonly E[] {
   const place = (event: E) => (isOver(event, now) ? 2 : event.starts === undefined ? 1 : 0);
   const start = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
   return [...events].sort((a, b) => place(a) - place(b) || (place(a) === 2 ? start(b) - start(a) : start(a) - start(b)));

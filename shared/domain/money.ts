@@ -46,7 +46,7 @@ const SMALLEST_COINS: Readonly<Record<string, number>> = {
 };
 
 /** Rounds an amount to the currency's smallest coin. For example, 12.53 francs become 12.55. */
-export function inCoins(cents: number, currency: string): number {
+export function roundToCoins(cents: number, currency: string): number {
   const coin = SMALLEST_COINS[currency] ?? 1;
   return Math.round(cents / coin) * coin;
 }

@@ -54,7 +54,7 @@ export interface ShiftView {
 }
 
 /** The result of closing a shift, in cents. */
-export interface Counted {
+export interface DrawerCount {
   /** The number of the Z report. These numbers are consecutive across the whole site. */
   readonly z: number;
   readonly expected: number;

@@ -1,5 +1,5 @@
 // This file must not import schemas, because the page loads it at start-up.
-import { inCoins, type PaymentKind } from './money';
+import { type PaymentKind, roundToCoins } from './money';
 import type { Paid } from './payment';
 
 /** Amounts taken in cash and by card, in cents. `cash` includes `rounding`. */
@@ -12,7 +12,7 @@ export interface Takings {
 export function computeTakings({ kind, given }: Pick<Paid, 'kind' | 'given'>, total: number, currency: string): Takings {
   if (kind === 'card') return { cash: 0, card: total, rounding: 0 };
   if (kind === 'split' && total > given) return { cash: given, card: total - given, rounding: 0 };
-  const cash = inCoins(total, currency);
+  const cash = roundToCoins(total, currency);
   return { cash, card: 0, rounding: cash - total };
 }
 

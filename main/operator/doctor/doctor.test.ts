@@ -19,8 +19,8 @@ import { createKioskCertificate } from '../../site/authority';
 import { readAuthority } from '../../site/create';
 import { bundleFolder, loadBundle, loadSite, siteFileIn } from '../../site/load';
 import { checkRuntime } from './checks';
-import { examine } from './doctor';
-import { checkFonts, hasLetter } from './fonts';
+import { runChecks } from './doctor';
+import { checkFonts, hasGlyph } from './fonts';
 import { checkAddress, checkPeer, checkPrinter } from './network';
 
 let root: string;
@@ -63,7 +63,7 @@ async function peer(kiosk: number, as = kiosk, date: string | null = null): Prom
 }
 
 async function find(name: string) {
-  const found = (await examine(1, siteFileIn(folder), data)).filter((check) => check.name === name);
+  const found = (await runChecks(1, siteFileIn(folder), data)).filter((check) => check.name === name);
   expect(found.length, name).toBeGreaterThan(0);
   return found[0]!;
 }
@@ -72,7 +72,7 @@ describe('the doctor', () => {
   it('finds nothing wrong with a good kiosk, and changes nothing', async () => {
     await mkdir(data, { mode: 0o700 });
     await Promise.all([peer(2), peer(3)]);
-    const checks = await examine(1, siteFileIn(folder), data);
+    const checks = await runChecks(1, siteFileIn(folder), data);
     expect(checks.filter(({ state }) => state === 'bad')).toEqual([]);
     for (const name of [
       'runtime',
@@ -258,10 +258,10 @@ describe('the doctor', () => {
   });
 
   it('asks the system for a character', async (context) => {
-    if ((await hasLetter('A')) === null) return skipBecause(context, 'this machine has no fc-list');
-    expect(await hasLetter('A')).toBe(true);
+    if ((await hasGlyph('A')) === null) return skipBecause(context, 'this machine has no fc-list');
+    expect(await hasGlyph('A')).toBe(true);
     // A private-use character, which no font has.
-    expect(await hasLetter('\u{10fffd}')).toBe(false);
+    expect(await hasGlyph('\u{10fffd}')).toBe(false);
   });
 
   it('checks the printers like the kiosk does: one that is ready is enough', async (context) => {

@@ -8,7 +8,7 @@ import { checkFonts } from './fonts';
 import { checkAddress, checkPeer, checkPort, checkPrinter, checkStatus, fetchStatus } from './network';
 
 /** Runs all checks that are possible, and changes nothing. @param givenData the data folder; null for the default one */
-export async function examine(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
+export async function runChecks(kiosk: number, siteFile: string, givenData: string | null): Promise<readonly Check[]> {
   const checks: Check[] = [checkRuntime(process.versions.node)];
   const site = await loadSite(siteFile);
   if (!site.ok) return [...checks, bad('site file', site.message)];

@@ -10,10 +10,10 @@ const SHOWN_MAX = 10;
 const FONT_LIST_MS = 10_000;
 
 /** Whether a font of this system has the character; null if the system can't be asked. */
-export type HasLetter = (letter: string) => Promise<boolean | null>;
+export type HasGlyph = (letter: string) => Promise<boolean | null>;
 
 /** Asks fontconfig, like Chromium on Linux. */
-export async function hasLetter(letter: string): Promise<boolean | null> {
+export async function hasGlyph(letter: string): Promise<boolean | null> {
   try {
     const families = await runCommand('fc-list', [`:charset=${letter.codePointAt(0)!.toString(16)}`, 'family'], FONT_LIST_MS);
     return families.trim() !== '';
@@ -25,7 +25,7 @@ export async function hasLetter(letter: string): Promise<boolean | null> {
 /** Checks that the names in the site file can be shown. Characters without a font appear as boxes. */
 export async function checkFonts(
   site: SiteFile,
-  has: HasLetter = hasLetter,
+  has: HasGlyph = hasGlyph,
   platform: NodeJS.Platform = process.platform,
 ): Promise<readonly Check[]> {
   // Other systems have fonts for everything that can be typed on them.

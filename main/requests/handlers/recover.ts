@@ -1,6 +1,6 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { RecoverRequest } from '../../../shared/commands/recover';
-import { heldIn } from '../../../shared/domain/holds';
+import { countHeld } from '../../../shared/domain/holds';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { recoveryTime } from '../../engine';
 import { unknownEvent } from '../../tickets';
@@ -24,7 +24,7 @@ export function recover({ site, heldBack = [], nothingSince }: RecoverRequest, d
   const unknown = heldBack.find(({ event }) => !known.includes(event));
   if (unknown !== undefined) return refuse('unknown_event', unknownEvent(unknown.event, known));
   const away = replica.members.map(({ kiosk }) => kiosk).filter((kiosk) => kiosk !== deps.self.id);
-  const silent = events.filter((event) => event.remaining + heldIn(event) > 0 && !heldBack.some((known) => known.event === event.id));
+  const silent = events.filter((event) => event.remaining + countHeld(event) > 0 && !heldBack.some((known) => known.event === event.id));
   if (nothingSince !== true && silent.length > 0) {
     const asked = silent.map(({ id, downward = false }) => ({ id, downward }));
     return refuse('bad_request', messageFields('recover_asks', site, asked, away));

@@ -7,12 +7,12 @@ import { type HandlerDeps, refusing } from './submitter';
 const REPRINTS_KEPT = 1_000;
 
 /** The print queue of a window. @throws AppError if it refuses the job */
-export type PrintPort = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
+export type Reprint = (sale: SaleView, tickets: readonly { readonly event: string; readonly number: number }[]) => Promise<unknown>;
 
 /** Puts tickets into the print queue of this kiosk's window, which claims and counts the copies. */
 export class Reprinter {
   /** Null without a window. */
-  printer: PrintPort | null = null;
+  printer: Reprint | null = null;
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 

@@ -1,7 +1,7 @@
 import type { LogEntryView } from '../../../shared/api/log';
 import type { ShowResponse } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
-import { byDate } from '../../../shared/domain/eventTimes';
+import { sortByDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { currentReserves, reserveAlarms } from '../../status/reserveViews';
 import type { HandlerDeps } from './submitter';
@@ -21,7 +21,7 @@ export async function show(request: ShowRequest, deps: HandlerDeps): Promise<Sho
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const { last } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? last - limit + 1);
-  const events = byDate(tickets.events(), deps.engine.siteTime).filter(
+  const events = sortByDate(tickets.events(), deps.engine.siteTime).filter(
     (event) => request.event === undefined || event.id === request.event,
   );
   const to = from + limit - 1;

@@ -1,6 +1,6 @@
 import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
-import { inCoins } from '../../../shared/domain/money';
+import { roundToCoins } from '../../../shared/domain/money';
 import type { Paid, Payment } from '../../../shared/domain/payment';
 import { computePaid, computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -105,12 +105,12 @@ export function pay(op: Command['op'], payment: Payment | undefined, total: numb
   const kind = payment?.kind ?? (total === 0 ? 'free' : 'cash');
   if (kind === 'free' && total > 0) return refused(op, 'not_paid', messageFields('not_free', total, currency));
   if (payment?.kind === 'split') {
-    const fits = payment.cash < total && inCoins(payment.cash, currency) === payment.cash;
+    const fits = payment.cash < total && roundToCoins(payment.cash, currency) === payment.cash;
     return fits
       ? computePaid(kind, payment.cash, total, currency)
       : refused(op, 'not_paid', messageFields('part_unfit', total, payment.cash, currency));
   }
-  const due = inCoins(total, currency);
+  const due = roundToCoins(total, currency);
   const given = (payment?.kind === 'cash' ? payment.given : undefined) ?? due;
   if (given < due) return refused(op, 'not_paid', messageFields('not_paid', due, given, currency));
   return computePaid(kind, given, total, currency);

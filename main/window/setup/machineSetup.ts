@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { KioskArguments } from '../../cli/kioskArguments';
-import { endLog, log } from '../../kiosk/failStop';
+import { flushLog, log } from '../../kiosk/failStop';
 import { printFolder, Records } from '../../printing/records';
 import { dataFolder, homeFolder } from '../../site/folders';
 import {
@@ -71,7 +71,7 @@ async function waitForSetUp(argv: readonly string[], failed: Result<Installation
   const opened = await openWindow({ folder, title: 'Quorum Kiosk', locked: false });
   if (opened === null) return;
   for (let found = failed; !found.ok; found = await findInstallation(argv)) await showStartFailure(opened, found.said);
-  endLog();
+  flushLog();
   // systemd starts it again.
   if (isSupervised()) return app.exit(1);
   app.relaunch();

@@ -4,7 +4,7 @@ import { CHUNK_BYTES, CHUNK_MS, type Millis } from './timing';
  * Flow control for bulk transfers. It adapts the size of a request to what the link carries in about CHUNK_MS, so that heartbeats and
  * votes on the same link are not delayed for longer than that.
  */
-export class Pace {
+export class ChunkSizer {
   private size = CHUNK_BYTES;
   private failures = 0;
 
