@@ -13,7 +13,12 @@ const PLATFORMS = 'e2e/platforms/*.test.ts';
  * Unit tests that need a process of their own, because they replace modules with `vi.mock`, change the state of the process, or measure
  * coverage from the first import on. All other unit tests share their workers, so that each module is loaded and compiled only once.
  */
-const ISOLATED = ['main/*.test.ts', '{main/{kiosk,storage,window},preload,scripts}/**/*.test.ts', 'main/simulator/random.test.ts'];
+const ISOLATED = [
+  'main/*.test.ts',
+  '{main/{kiosk,storage,window},preload,scripts}/**/*.test.ts',
+  'renderer/**/*.test.tsx',
+  'main/simulator/random.test.ts',
+];
 
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
 const SLOWEST = /\/(random|red|store|runtime)\.test|(kills|disks|slowLinks|engine|processes)\.live/;
