@@ -16,7 +16,8 @@ const FIRST = ' '.codePointAt(0)!;
 /** Width of a character that is not in the table. */
 const WIDEST = 1.05;
 const LEADING = 1.08;
-const FONT = "'Inter','Helvetica Neue',Arial,'Liberation Sans','DejaVu Sans',sans-serif";
+/** Chromium asks the system again for every missing font and every size, so the list is short. Liberation Sans stands in for Arial. */
+const FONT = "Arial,'DejaVu Sans',sans-serif";
 
 export interface Style {
   readonly anchor?: 'start' | 'middle' | 'end';
