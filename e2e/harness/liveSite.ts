@@ -183,6 +183,8 @@ export class LiveSite extends Site {
     await expect
       .poll(async () => (await showAll()).every(({ confirmed, state }, _, [first]) => confirmed && state.applied === first!.state.applied))
       .toBe(true);
+    // A kiosk that has installed a snapshot fetches the older entries in the background.
+    await expect.poll(async () => new Set((await showAll()).map(({ firstSlot }) => firstSlot)).size).toBe(1);
     const shows = await showAll();
     expect(new Set(shows.map(({ state }) => `${state.applied} ${state.hash}`)).size).toBe(1);
     const [log = [], ...others] = await Promise.all(kiosks.map((kiosk) => this.log(kiosk)));

@@ -225,6 +225,7 @@ class Kiosk implements DriverListener {
         this.history.restart({ slot, hash });
         this.links.learnMembers();
         this.options.log(`this kiosk was far behind and continues from the state of slot ${slot}; older history follows`);
+        this.links.historyExchange.tick();
         return;
       }
       case 'log':
