@@ -19,7 +19,7 @@ const ADDRESSES_PER_KIOSK = 4;
 export class Addresses {
   /** Newest first. */
   private readonly known = new Map<KioskId, readonly Known[]>();
-  private readonly heard = new Map<KioskId, PeerAddress>();
+  private readonly heard = new Map<KioskId, readonly PeerAddress[]>();
   private listed: readonly KioskSpec[] = [];
 
   constructor(
@@ -52,12 +52,12 @@ export class Addresses {
     return this.learn(hello);
   }
 
-  /** An address heard on the network, perhaps a false one. The kiosk there has to prove its identity. */
+  /** An address from the local network's announcements or from another kiosk. It may be false, so the kiosk there has to prove its identity. */
   fromNetwork(address: PeerAddress): boolean {
     const { kiosk, host, port } = address;
-    const before = this.heard.get(kiosk);
-    if (before?.host === host && before.port === port) return false;
-    this.heard.set(kiosk, { ...address, isHearsay: true });
+    const before = this.heard.get(kiosk) ?? [];
+    if (before.some((other) => isSameAddress(other, address))) return false;
+    this.heard.set(kiosk, [{ kiosk, host, port, isHearsay: true }, ...before].slice(0, ADDRESSES_PER_KIOSK));
     return true;
   }
 
@@ -80,7 +80,9 @@ export class Addresses {
 
   /** All addresses of all other kiosks, for dialling. */
   peers(): readonly PeerAddress[] {
-    return [...[...this.known.values()].flat(), ...this.heard.values()].filter(({ kiosk }) => kiosk !== this.self);
+    const known = [...this.known.values()].flat();
+    const heard = [...this.heard.values()].flat().filter((address) => !known.some((other) => isSameAddress(other, address)));
+    return [...known, ...heard].filter(({ kiosk }) => kiosk !== this.self);
   }
 
   private learn({ kiosk, name, host, port }: Known): boolean {
@@ -91,6 +93,10 @@ export class Addresses {
     this.known.set(kiosk, [{ kiosk, name, host, port }, ...others].slice(0, ADDRESSES_PER_KIOSK));
     return true;
   }
+}
+
+function isSameAddress(a: PeerAddress, b: PeerAddress): boolean {
+  return a.kiosk === b.kiosk && a.host === b.host && a.port === b.port;
 }
 
 /** Whether only this machine can reach the address. */

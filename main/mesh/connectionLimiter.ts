@@ -114,7 +114,8 @@ function forgetOldest(addresses: Map<string, unknown> | Set<string>): void {
   if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
 }
 
-function peerAddress({ remoteAddress }: Socket): string {
+/** Returns the IP address of the other end of a connection. */
+export function peerAddress({ remoteAddress }: Socket): string {
   return plain(remoteAddress ?? 'unknown');
 }
 

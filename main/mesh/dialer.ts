@@ -1,3 +1,4 @@
+import net from 'node:net';
 import type { PeerCertificate } from 'node:tls';
 import { io, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import { certificateName } from '../../shared/domain/site';
@@ -16,6 +17,8 @@ import {
   HIGHER_WAITS_MS,
   LINK_REFUSED_EVENT,
   MESSAGE_BYTES_MAX,
+  PROBE_MS,
+  PROBE_TIMEOUT_MS,
   RECONNECT_JITTER,
   RECONNECT_MAX_MS,
   RECONNECT_MIN_MS,
@@ -31,10 +34,15 @@ interface TlsOptions {
 /** Another kiosk responds at this address. */
 class IdentityError extends Error {}
 
-/** Dials a kiosk at one address until there is a link with it. */
+/**
+ * Dials a kiosk at one address until there is a link with it. It first probes the port with plain TCP connections, which are cheap enough
+ * to be repeated often, and makes the real call once one of them succeeds.
+ */
 export class Dialer {
-  /** The current call, or the link that it became. */
   private call: Socket | null = null;
+  private readonly probes = new Set<net.Socket>();
+  private probeCount = 0;
+  private wasLinked = false;
   private timer: NodeJS.Timeout | null = null;
   /** Failed calls in a row. */
   private failures = 0;
@@ -62,27 +70,30 @@ export class Dialer {
     return host === this.peer.host && port === this.peer.port;
   }
 
-  /** There is no link: start dialling. */
+  /** Starts dialling, because there is no link or the link has fallen silent. */
   begin(): void {
     this.end();
     this.failures = 0;
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_WAITS_MS);
   }
 
-  /** There is a link, by this call or another one: stop dialling. */
+  /** Stops dialling, because there is a link. If this call has become the link, it belongs to the mesh now. */
   linked(wire: Wire): void {
-    if (this.call === wire) this.stopTimer();
-    else this.end();
+    if (this.call === wire) this.call = null;
+    this.end();
+    this.wasLinked = true;
     this.hangUps = 0;
     this.isOutOfDate = false;
   }
 
-  /** Stops dialling, and closes the call unless it is the link. */
-  end(link?: Wire): void {
+  /** Stops dialling. */
+  end(): void {
     const { call } = this;
     this.stopTimer();
+    for (const probe of this.probes) probe.destroy();
+    this.probes.clear();
     this.call = null;
-    if (call !== link) call?.disconnect();
+    call?.disconnect();
   }
 
   private stopTimer(): void {
@@ -92,7 +103,7 @@ export class Dialer {
 
   private dialAfter(ms: number): void {
     this.stopTimer();
-    this.timer = setTimeout(() => void this.dial(), ms);
+    this.timer = setTimeout(() => this.probe(), ms);
     this.timer.unref();
   }
 
@@ -103,25 +114,34 @@ export class Dialer {
   }
 
   /** Ends the call if it has not become a link within this time. */
-  private failAfter(ms: number): NodeJS.Timeout {
+  private failAfter(ms: number): void {
     this.stopTimer();
     this.timer = setTimeout(() => this.fail(), ms);
-    return this.timer;
   }
 
-  private async dial(): Promise<void> {
-    const { host, isHearsay } = this.peer;
-    const timer = this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failures));
-    const found = await this.names.find(host);
-    if (this.timer !== timer) return;
+  private probe(): void {
+    const { kiosk, host, port, isHearsay } = this.peer;
+    this.dialAfter(PROBE_MS);
+    const found = this.names.find(host);
+    if (this.names.isMissing(host)) this.ports.onRefused(`no link with kiosk ${kiosk}: the name ${host} is not known`);
     if (isHearsay !== true) for (const address of found) this.ports.onFound(address);
-    // A name may have several addresses: try them in turn.
-    const address = found[this.failures % found.length];
-    if (address !== undefined) this.connect(address);
-    else {
-      this.ports.onRefused(`no link with kiosk ${this.peer.kiosk}: the name ${host} is not known`);
-      this.fail();
-    }
+    // A name may have several addresses, which are tried in turn.
+    this.probeCount += 1;
+    const address = found[this.probeCount % found.length];
+    if (address === undefined) return;
+    const probe = net.connect({ host: address, port, timeout: PROBE_TIMEOUT_MS }).unref();
+    this.probes.add(probe);
+    probe.on('timeout', () => probe.destroy());
+    probe.on('close', () => this.probes.delete(probe));
+    probe.on('error', ({ code }: NodeJS.ErrnoException) => {
+      // The machine is reachable, and the kiosk has never run there. It will dial when it starts.
+      if (code === 'ECONNREFUSED' && !this.wasLinked && found.length === 1 && this.probes.has(probe)) this.fail();
+    });
+    probe.on('connect', () => {
+      this.end();
+      this.failAfter(Math.min(DIAL_TIMEOUT_MAX_MS, DIAL_TIMEOUT_MS * 2 ** this.failures));
+      this.connect(address);
+    });
   }
 
   private connect(address: string): void {
@@ -167,11 +187,11 @@ export class Dialer {
       this.fail(refused ? REFUSED_RETRY_MS : undefined);
     });
     // The certificate was set during the TLS handshake.
-    socket.on(HELLO_EVENT, (value: unknown) => this.greet(socket, value, certificate ?? ({} as PeerCertificate)));
+    socket.on(HELLO_EVENT, (value: unknown) => this.greet(socket, value, certificate ?? ({} as PeerCertificate), address));
     socket.connect();
   }
 
-  private greet(socket: Socket, value: unknown, certificate: PeerCertificate): void {
+  private greet(socket: Socket, value: unknown, certificate: PeerCertificate, address: string): void {
     if (this.call !== socket) return;
     const { options, ports } = this;
     const admission = admit(options.hello, value, certificate, options.isRevoked);
@@ -179,12 +199,11 @@ export class Dialer {
     if (!admission.ok || refusal !== null) {
       socket.emit(LINK_REFUSED_EVENT, refusal);
       ports.onRefused(`refused a link: ${refusal?.message}`);
-      ports.onUnlink(this.peer.kiosk, socket);
       this.fail(REFUSED_RETRY_MS);
       return;
     }
     if (options.hello.kiosk < this.peer.kiosk) socket.emit(CHOSEN_EVENT);
-    ports.onLink(socket, admission.hello);
+    ports.onLink(socket, admission.hello, address);
   }
 
   /** Why a call failed; null if the kiosk is just not there. */

@@ -5,7 +5,7 @@ import { Server, type Socket } from 'socket.io';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Hello } from '../log/messages';
 import { admit } from './admission';
-import { ConnectionLimiter } from './connectionLimiter';
+import { ConnectionLimiter, peerAddress } from './connectionLimiter';
 import type { LinkPorts, MeshOptions, TlsFiles } from './options';
 import { certificateFault, isTooLarge, tooLarge } from './refusals';
 import {
@@ -203,7 +203,7 @@ export class Listener {
     socket.emit(HELLO_EVENT, { ...own, ...news(hello.kiosk) });
     const link = () => {
       this.gate.proved(socket.request.socket);
-      this.ports.onLink(socket, hello);
+      this.ports.onLink(socket, hello, peerAddress(socket.request.socket));
     };
     if (decides) link();
     else socket.once(CHOSEN_EVENT, link);

@@ -74,6 +74,14 @@ describe('links', () => {
     }
   });
 
+  it('are replaced by a new connection when they fall silent', async () => {
+    const { one, two } = await linkThroughProxy();
+    one.mesh.checkSilence(() => true);
+    await Promise.all([one.linked('-2', '+2'), two.linked('-1', '+1')]);
+    one.mesh.send(2, request(1));
+    await two.received(1);
+  });
+
   it('are tried at each address of a kiosk, and by host name', async () => {
     const two = await network.mesh(2, bundles[1]);
     const nobody = await network.mesh(3, bundles[2]);

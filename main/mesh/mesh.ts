@@ -18,7 +18,7 @@ const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((opti
  * refuse bad input and never throw, since an uncaught error would end the process.
  */
 export class Mesh {
-  private readonly links = new Map<KioskId, { readonly wire: Wire; readonly hello: Hello }>();
+  private readonly links = new Map<KioskId, { readonly wire: Wire; readonly hello: Hello; isSilent: boolean }>();
   private readonly dialers = new Map<KioskId, readonly Dialer[]>();
   private readonly listener: Listener;
   private readonly refusals: Refusals;
@@ -26,7 +26,7 @@ export class Mesh {
   private readonly ports: LinkPorts = {
     wants: (hello) => this.wants(hello),
     onFound: (address) => this.listener.reserve(address),
-    onLink: (wire, hello) => this.link(wire, hello),
+    onLink: (wire, hello, address) => this.link(wire, hello, address),
     onUnlink: (kiosk, wire) => this.unlink(kiosk, wire),
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
@@ -104,14 +104,29 @@ export class Mesh {
         .filter((address) => !before.some((dialer) => dialer.isFor(address)))
         .map((address) => new Dialer(address, this.options, this.ports, this.names, () => this.tls));
       const link = this.links.get(kiosk);
-      for (const dialer of before) if (!kept.includes(dialer)) dialer.end(link?.wire);
-      if (link === undefined) for (const dialer of added) dialer.begin();
+      for (const dialer of before) if (!kept.includes(dialer)) dialer.end();
+      if (link === undefined || link.isSilent) for (const dialer of added) dialer.begin();
       this.dialers.set(kiosk, [...kept, ...added]);
     }
   }
 
   private findDialers(kiosk: KioskId): readonly Dialer[] {
     return this.dialers.get(kiosk) ?? [];
+  }
+
+  /**
+   * Dials again while a link is silent, because TCP backs off on the old connection and would resume it only seconds after the network is
+   * back. The old link stays until the new one replaces it. Only the lower id does this, so that calls don't cross.
+   */
+  checkSilence(isSilent: (kiosk: KioskId) => boolean): void {
+    for (const [kiosk, link] of this.links) {
+      if (kiosk < this.options.hello.kiosk || isSilent(kiosk) === link.isSilent) continue;
+      link.isSilent = !link.isSilent;
+      for (const dialer of this.findDialers(kiosk)) {
+        if (link.isSilent) dialer.begin();
+        else dialer.end();
+      }
+    }
   }
 
   /** Closes all links and makes new ones, because the handshake has new contents. */
@@ -163,6 +178,7 @@ export class Mesh {
   private end(): Promise<void> {
     for (const dialer of [...this.dialers.values()].flat()) dialer.end();
     this.dialers.clear();
+    for (const { wire } of this.links.values()) wire.disconnect(true);
     this.links.clear();
     return this.listener.close();
   }
@@ -174,7 +190,7 @@ export class Mesh {
   }
 
   /** A new link replaces the old one, which may be dead without this side having noticed. */
-  private link(wire: Wire, hello: Hello): void {
+  private link(wire: Wire, hello: Hello, address: string): void {
     const old = this.links.get(hello.kiosk);
     if (this.closed || old?.wire === wire) return;
     if (old !== undefined) {
@@ -185,10 +201,10 @@ export class Mesh {
       this.options.onDisconnected(hello.kiosk);
       old.wire.disconnect(true);
     }
-    this.links.set(hello.kiosk, { wire, hello });
+    this.links.set(hello.kiosk, { wire, hello, isSilent: false });
     wire.on(MESSAGE_EVENT, (value) => this.receive(hello.kiosk, wire, value));
     for (const dialer of this.findDialers(hello.kiosk)) dialer.linked(wire);
-    this.options.onConnected(hello);
+    this.options.onConnected(hello, address);
   }
 
   private drop(kiosk: KioskId, wire: Wire): void {

@@ -1,42 +1,29 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { withTimeout } from '../timeout';
-import { NAME_TIMEOUT_MS } from './settings';
+import { LOOKUP_MS } from './settings';
 
-/** Resolves host names. If the name service fails, the last result is used. */
+/** Resolves host names in the background. If the name service fails or hangs, the last result is used. */
 export class Names {
   private readonly known = new Map<string, readonly string[]>();
-  private readonly missing = new Set<string>();
-  private readonly asked = new Map<string, Promise<readonly string[]>>();
+  /** When each name may be looked up again. A lookup occupies a thread until it ends, so only one runs at a time for each name. */
+  private readonly dueAt = new Map<string, number>();
 
-  /** Returns no addresses if the name is unknown. */
-  async find(host: string): Promise<readonly string[]> {
+  /** Returns the addresses of a host as last known, which may be none, and starts a new lookup if one is due. */
+  find(host: string): readonly string[] {
     if (isIP(host) !== 0) return [host];
-    const asked = this.asked.get(host) ?? this.ask(host);
-    const known = this.known.get(host);
-    return known === undefined ? asked : withTimeout(asked, NAME_TIMEOUT_MS, host).catch(() => known);
+    if (performance.now() >= (this.dueAt.get(host) ?? 0)) void this.lookUp(host);
+    return this.known.get(host) ?? [];
   }
 
-  /** The last lookup failed. */
+  /** Reports whether a name was looked up, and never found. */
   isMissing(host: string): boolean {
-    return this.missing.has(host);
+    return this.known.get(host)?.length === 0;
   }
 
-  /** A lookup occupies a thread until it ends, so only one runs at a time for each name. */
-  private ask(host: string): Promise<readonly string[]> {
-    const result = lookup(host, { all: true })
-      .then((found) => {
-        const addresses = found.map(({ address }) => address);
-        this.known.set(host, addresses);
-        this.missing.delete(host);
-        return addresses;
-      })
-      .catch(() => {
-        if (!this.known.has(host)) this.missing.add(host);
-        return this.known.get(host) ?? [];
-      })
-      .finally(() => this.asked.delete(host));
-    this.asked.set(host, result);
-    return result;
+  private async lookUp(host: string): Promise<void> {
+    this.dueAt.set(host, Number.POSITIVE_INFINITY);
+    const found = await lookup(host, { all: true }).catch(() => null);
+    this.known.set(host, found?.map(({ address }) => address) ?? this.known.get(host) ?? []);
+    this.dueAt.set(host, performance.now() + LOOKUP_MS);
   }
 }

@@ -54,7 +54,8 @@ export interface MeshOptions {
   readonly tls: TlsFiles;
   /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */
   readonly peers: readonly PeerAddress[];
-  onConnected(peer: Hello): void;
+  /** There is a new link. `address` is the IP address of its other end. */
+  onConnected(peer: Hello, address: string): void;
   onDisconnected(kiosk: KioskId): void;
   /** Messages of one peer arrive in order, each at most once. */
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
@@ -76,7 +77,7 @@ export interface LinkPorts {
   wants(hello: Hello): boolean;
   /** A kiosk of the site is at this IP address. */
   onFound(address: string): void;
-  onLink(wire: Wire, hello: Hello): void;
+  onLink(wire: Wire, hello: Hello, address: string): void;
   onUnlink(kiosk: KioskId, wire: Wire): void;
   onRefused(message: string): void;
   /** The other side refused the link; `value` is its reason. */

@@ -8,8 +8,14 @@ export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
 /** The higher id gives the lower one this long to dial first, so that two calls seldom cross. */
 export const HIGHER_WAITS_MS = 1_000;
-/** If an earlier result of the name service is known, a new one is awaited only this long. */
-export const NAME_TIMEOUT_MS = 1_000;
+/** While a kiosk is dialled, its name is looked up this often. */
+export const LOOKUP_MS = 1_000;
+/**
+ * While a kiosk is dialled, its port is probed this often, and each probe waits this long. TCP's own retries would find a network that is
+ * back only after seconds.
+ */
+export const PROBE_MS = 150;
+export const PROBE_TIMEOUT_MS = 4_000;
 /** A port in use is tried again after this. */
 export const LISTEN_RETRY_MS = 1_000;
 export const RECONNECT_MIN_MS = 200;

@@ -187,7 +187,7 @@ describe('rogue peers (S34)', () => {
     expect(two.links).toEqual(['+1', '-1', '+1']);
   });
 
-  it('a server that sends messages before its hello, or a wrong hello, is ignored', async () => {
+  it('the messages that a server sends before its hello are ignored, and so are further hellos', async () => {
     const port = await rogueServer(bundles[1], (socket) => {
       socket.emit(MESSAGE_EVENT, request(1));
       socket.emit(HELLO_EVENT, makeHello(2));
@@ -196,10 +196,8 @@ describe('rogue peers (S34)', () => {
       socket.emit(MESSAGE_EVENT, request(2));
     });
     const one = await network.mesh(1, bundles[0], { peers: [{ kiosk: 2, host: '127.0.0.1', port }] });
-    await one.linked('+2', '-2');
-    await one.refused(/the greeting of kiosk-2 could not be read/);
-    expect(one.links).toEqual(['+2', '-2']);
-    expect(one.messages).toEqual([]);
+    await one.received(1);
+    expect([one.links, one.messages]).toEqual([['+2'], [request(2)]]);
   });
 
   it('a hello of another site never becomes a link', async () => {
