@@ -54,6 +54,11 @@ export interface ReplicaConfig<A extends App = App> {
    * it is proposed, and is sent again after a restart.
    */
   readonly cancels?: (command: A['command']) => RequestId | null;
+  /**
+   * Reports whether a command may leave this node only once it is journaled as pending. After any crash, the node then knows every such
+   * command that may have taken effect. This costs one sync. The default is false.
+   */
+  readonly journalsFirst?: (command: A['command']) => boolean;
   /** Lets the application refuse the removal of a member. It returns the command's `outcome`, or null to allow it, as by default. */
   readonly vetoRemoval?: (removal: ConfigurationEntry<A>['command']) => string | null;
   /**
@@ -83,6 +88,7 @@ export function withDefaults(config: ReplicaConfig): Required<ReplicaConfig> {
     deadline: () => null,
     hasResult: () => false,
     cancels: () => null,
+    journalsFirst: () => false,
     vetoRemoval: () => null,
     notifiesOriginOnly: () => false,
     discardsOnRecovery: () => false,

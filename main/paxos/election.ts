@@ -28,6 +28,7 @@ import type { Identity, Member } from './values';
 /** What this node knows about a connected peer. */
 export interface Neighbour {
   readonly peer: Peer;
+  readonly connectedAt: Millis;
   /** Its latest status, or null before its first heartbeat. */
   status: PeerStatus | null;
   /** The start of the newest round that it responded to. The link is known to have worked in both directions since then. */
@@ -98,6 +99,7 @@ export class Election {
     // Responses over an earlier link say nothing about this one.
     this.neighbours.set(peer.kiosk, {
       peer,
+      connectedAt: this.core.now,
       status: null,
       reachedAt: Number.NEGATIVE_INFINITY,
       extensions: 0,
@@ -147,6 +149,12 @@ export class Election {
   /** Reports whether the peer has responded to a recent round, which shows that the link works in both directions. */
   reaches(neighbour: Neighbour): boolean {
     return this.core.now <= this.reachedUntil(neighbour);
+  }
+
+  /** Reports whether a connected peer has failed to respond in time. Unlike `reaches`, this gives a new link time for its first response. */
+  isSilent(kiosk: KioskId): boolean {
+    const neighbour = this.neighbours.get(kiosk);
+    return neighbour !== undefined && this.core.now > Math.max(neighbour.reachedAt, neighbour.connectedAt) + this.reachMs(neighbour);
   }
 
   /** Whether the cluster has been without activity for so long that heartbeats and ticks have slowed down. */

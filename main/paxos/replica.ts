@@ -135,6 +135,11 @@ export class Replica<A extends App = App> {
     return this.election.responseMs(kiosk);
   }
 
+  /** Reports whether a connected peer has stopped responding. The transport may then try to replace the connection. */
+  isSilent(kiosk: KioskId): boolean {
+    return this.election.isSilent(kiosk);
+  }
+
   /** The time on which the members agree, in milliseconds since 1970; see `clusterTime.ts`. */
   get clusterTime(): number {
     return this.election.time.now;

@@ -4,6 +4,7 @@ import { type ChangeQueue, planChange } from './changes';
 import { sameIdentity } from './configurations';
 import type { Core } from './core';
 import type { Election } from './election';
+import type { Lsn } from './io';
 import type { Leadership, WorkSource } from './leadership';
 import type { MessageOf } from './messages';
 import {
@@ -30,6 +31,8 @@ interface Waiting {
   /** How long after `sentAt` it is sent again. */
   retryMs: Millis;
   inFlight: boolean;
+  /** For a command that is journaled first: the record that it waits for. */
+  lsn?: Lsn;
 }
 
 /**
@@ -198,9 +201,11 @@ export class Routing {
     // A node that is far behind would not see a result for a long time. It keeps new commands here, where they can still be withdrawn
     // without effect.
     const isBehind = this.catchUp.lag > 0;
-    const mayLeave = ({ command, inFlight }: Waiting) => !isBehind || inFlight || this.resumesAfterRestart(command);
-    const due = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting && mayLeave(waiting));
-    this.fresh = [];
+    const mayLeave = (waiting: Waiting) =>
+      (!isBehind || waiting.inFlight || this.resumesAfterRestart(waiting.command)) && this.ensureJournaled(waiting);
+    const fresh = this.fresh.filter((waiting) => this.commands.get(waiting.command.requestId) === waiting);
+    const due = fresh.filter(mayLeave);
+    this.fresh = fresh.filter(({ lsn }) => lsn !== undefined && !this.core.out.isDurable(lsn));
     for (const waiting of due) waiting.sentAt = now;
     if (now - this.tickedAt < TICK_MS) return due;
     this.tickedAt = now;
@@ -210,13 +215,26 @@ export class Routing {
     return due;
   }
 
-  private forward(target: KioskId, due: readonly Waiting[]): void {
-    for (const waiting of due) {
-      if (waiting.inFlight) continue;
-      this.core.out.markInFlight(waiting.command.requestId);
-      this.journalPending(waiting.command);
-      waiting.inFlight = true;
+  /** Journals a command if the application wants that before it leaves. Returns false until the record is on disk. */
+  private ensureJournaled(waiting: Waiting): boolean {
+    const { config, out, now } = this.core;
+    if (waiting.lsn === undefined && config.journalsFirst(waiting.command)) {
+      this.markInFlight(waiting);
+      out.writeDeferred(now);
+      waiting.lsn = out.lastLsn;
     }
+    return waiting.lsn === undefined || out.isDurable(waiting.lsn);
+  }
+
+  private markInFlight(waiting: Waiting): void {
+    if (waiting.inFlight) return;
+    this.core.out.markInFlight(waiting.command.requestId);
+    this.journalPending(waiting.command);
+    waiting.inFlight = true;
+  }
+
+  private forward(target: KioskId, due: readonly Waiting[]): void {
+    for (const waiting of due) this.markInFlight(waiting);
     for (let at = 0; at < due.length; at += FORWARD_COMMANDS_MAX) {
       const commands = due.slice(at, at + FORWARD_COMMANDS_MAX).map(({ command }) => command);
       this.core.out.send(target, { t: 'forward', commands, hops: 0 });
