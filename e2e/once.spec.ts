@@ -28,10 +28,22 @@ const NO_TICKET = 'not a ticket';
 const dialog = (page: Page) => page.getByRole('dialog').last();
 const checking = (page: Page) => page.getByRole('dialog', { name: 'Checking' });
 
-/** Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. */
+/**
+ * Pauses kiosks 2 and 3 under the page's next change, and makes the first attempt time out early. The ledger stalls too, because a gate
+ * would otherwise decide offline at once.
+ */
 async function stallNextChange(cluster: Cluster): Promise<void> {
   await expect.poll(() => call(cluster.page(1), 'freshness')).toMatchObject({ confirmed: true });
   await cluster.stallAtNextAction(1, [2, 3]);
+  await runInKioskThread(cluster.kiosk(1).app, () => {
+    const fs = process.getBuiltinModule('node:fs/promises');
+    const { open } = fs;
+    const resumed = new Promise((resolve) => (process as NodeJS.EventEmitter).once('resume-ledger', resolve));
+    fs.open = async (file, ...rest) => {
+      if (String(file).includes('ledger-')) await resumed;
+      return open(file, ...rest);
+    };
+  });
   await cluster.kiosk(1).app.evaluate(({ ipcMain }, channel) => {
     type Handler = (event: unknown, route: string, argument: object) => unknown;
     const handlers = (ipcMain as unknown as { _invokeHandlers: Map<string, Handler> })._invokeHandlers;
@@ -44,7 +56,8 @@ async function stallNextChange(cluster: Cluster): Promise<void> {
   }, CALL_CHANNEL);
 }
 
-function resume(cluster: Cluster): void {
+async function resume(cluster: Cluster): Promise<void> {
+  await runInKioskThread(cluster.kiosk(1).app, () => (process as NodeJS.EventEmitter).emit('resume-ledger'));
   for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
 }
 
@@ -53,7 +66,7 @@ async function requestsInLog(cluster: Cluster): Promise<number> {
   const { log } = (await cluster.ask(1, { op: 'show' })) as ShowResponse;
   const commands = log.flatMap((entry) => entry.commands).filter(({ op }) => op !== 'print' && op !== 'confirm');
   const withdrawn = commands.flatMap((command) => (command.op === 'cancel' ? [command.target] : []));
-  return new Set(commands.map(({ requestId }) => requestId).filter((id) => !withdrawn.includes(id))).size;
+  return new Set(commands.map(({ requestId, offline }) => offline ?? requestId).filter((id) => !withdrawn.includes(id))).size;
 }
 
 /** Taps twice during a stall, expects `waiting`, ends the stall, and expects `outcome` and one new request in the log. */
@@ -66,13 +79,13 @@ async function stalled(cluster: Cluster, tap: Locator, outcome: Locator, waiting
   await expect.poll(async () => (await call(page, 'actions')).actions).toMatchObject([{ response: null }]);
   await expect(page.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
   await expect(page.locator('body')).not.toContainText(/[wk]1-[0-9a-f]{8}/);
-  resume(cluster);
+  await resume(cluster);
   await expect(outcome).toBeVisible({ timeout: 2 * CHANGE_TIMEOUT_MS });
   // The outcome counts as seen once the clerk is back.
   await page.keyboard.press('Shift');
   if ((await outcome.getAttribute('data-testid')) === 'delayed-action') await button(outcome, 'OK').click();
   await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
-  expect(await requestsInLog(cluster)).toBe(before + 1);
+  await expect.poll(() => requestsInLog(cluster)).toBe(before + 1);
 }
 
 async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: number): Promise<Locator> {
@@ -133,7 +146,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
       await page.keyboard.press('Enter');
       await expect(page.getByTestId('verdict')).toHaveAttribute('data-tone', code === NO_TICKET ? 'bad' : 'wait');
     }
-    resume(cluster);
+    await resume(cluster);
   };
   await go(page, 'Gate');
   await scan(tickets[0]!.code, 'Checked in');
@@ -246,7 +259,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await expect(dialog(page)).toContainText('an earlier attempt was still being checked');
   await page.reload();
   await expect(page.getByTestId('open-sales')).toContainText('1 action is being checked');
-  resume(cluster);
+  await resume(cluster);
   await expect(page.getByTestId('delayed-action')).toContainText('Done · $50.00 paid out');
   await button(page, 'OK').click();
   await expect(dialog(page)).toBeHidden();
@@ -256,7 +269,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await page.locator('.sell-button').click();
   await expect(result(page)).toHaveAttribute('data-state', 'checking');
   await call(page, 'lock');
-  resume(cluster);
+  await resume(cluster);
   await cluster.selling(1);
   await signIn(page, 'Ann', '1111');
   await button(page, 'Later').click();
@@ -269,7 +282,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await page.keyboard.press('Enter');
   await expect(checking(page)).toBeVisible();
   await cluster.close(1);
-  resume(cluster);
+  for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
   ({ page } = await cluster.open(1));
   await signIn(page, 'Ann', '1111');
   await expect(page.getByTestId('delayed-action')).toContainText('Give back $36.00');
@@ -282,7 +295,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await stallNextChange(cluster);
   await (await fillDrawerDialog(page, 'Pay in', 700)).click();
   await expect(checking(page)).toBeVisible();
-  resume(cluster);
+  await resume(cluster);
   await expect(page.getByTestId('toast')).toContainText('$7.00 paid in');
   await call(page, 'lock');
   await signIn(page, 'Ann', '1111');

@@ -86,57 +86,72 @@ async function savePicture(pages: readonly Page[], file: string): Promise<void> 
   await writeFile(file, picture, 'base64');
 }
 
-test('a visitor buys, prints, shows, crashes the leader and adds a kiosk, without a terminal', REAL_WINDOWS, async ({ windowOf }, info) => {
-  const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
-  const [buy, show, kiosks] = pages;
-  await expectSideBySide(pages, 455, 0.81);
+test(
+  'a visitor buys, prints, shows, crashes and unplugs the leader, and adds a kiosk, without a terminal',
+  REAL_WINDOWS,
+  async ({ windowOf }, info) => {
+    const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
+    const [buy, show, kiosks] = pages;
+    await expectSideBySide(pages, 455, 0.81);
 
-  await sell(buy, 2);
-  await expect(show.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
-  await expect(show.locator('.log-state')).toContainText('1,198 of 1,200 left');
-  const dialog = buy.getByRole('dialog');
-  const print = dialog.getByRole('button', { name: 'Print', exact: true });
-  const place = await print.boundingBox();
-  await print.click();
-  await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
-  expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(place);
-  // A touch beside the finished dialog is not lost.
-  const next = buy.locator('.event').nth(1);
-  await next.click({ force: true });
-  await expect(dialog).toBeHidden();
-  await expect(next).toHaveAttribute('aria-pressed', 'true');
-  await buy.locator('.event').first().click();
-  await expect(result(buy).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
-  await savePicture(pages, info.outputPath('start.png'));
-  await cleanInThemes(kiosks, 'the demo');
+    await sell(buy, 2);
+    await expect(show.locator('.log-row').first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
+    await expect(show.locator('.log-state')).toContainText('1,198 of 1,200 left');
+    const dialog = buy.getByRole('dialog');
+    const print = dialog.getByRole('button', { name: 'Print', exact: true });
+    const place = await print.boundingBox();
+    await print.click();
+    await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
+    expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(place);
+    // A touch beside the finished dialog is not lost.
+    const next = buy.locator('.event').nth(1);
+    await next.click({ force: true });
+    await expect(dialog).toBeHidden();
+    await expect(next).toHaveAttribute('aria-pressed', 'true');
+    await buy.locator('.event').first().click();
+    await expect(result(buy).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
+    await savePicture(pages, info.outputPath('start.png'));
+    await cleanInThemes(kiosks, 'the demo');
 
-  const news = kiosks.getByRole('region', { name: 'Latest activity' });
-  await execute(show, { op: 'change', change: 'leader', kiosk: 2 });
-  await expect(news).toContainText('Kiosk 2 leads');
-  await step(show, 'Crash').click();
-  await cleanInThemes(show, 'crash');
-  // The page dies before it can answer.
-  await show
-    .getByRole('button', { name: 'Crash', exact: true })
-    .click()
-    .catch(() => undefined);
-  await expect(news).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
-  await sell(buy, 1);
-  await expect(result(buy)).toContainText('Ticket 3');
-  await step(kiosks, 'Restart').click();
-  const back = await windowOf(2);
-  await expect(back.locator('.log-state')).toContainText('1,197 of 1,200 left');
+    const news = kiosks.getByRole('region', { name: 'Latest activity' });
+    await execute(show, { op: 'change', change: 'leader', kiosk: 2 });
+    await expect(news).toContainText('Kiosk 2 leads');
+    await step(show, 'Crash').click();
+    await cleanInThemes(show, 'crash');
+    // The page dies before it can answer.
+    await show
+      .getByRole('button', { name: 'Crash', exact: true })
+      .click()
+      .catch(() => undefined);
+    await expect(news).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
+    await sell(buy, 1);
+    await expect(result(buy)).toContainText('Ticket 3');
+    await step(kiosks, 'Restart').click();
+    const back = await windowOf(2);
+    await expect(back.locator('.log-state')).toContainText('1,197 of 1,200 left');
 
-  const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
-  await expect(add).toBeInViewport({ ratio: 0.99 });
-  await add.click();
-  await expect(news).toContainText('Kiosk 4 joined', { timeout: START_MS });
-  const fourth = await windowOf(4);
-  await sell(fourth, 1);
-  await expect(result(fourth)).toContainText('Ticket 4');
-  await step(kiosks, 'Show').click();
-  await expect(kiosks.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
-});
+    await execute(back, { op: 'change', change: 'leader', kiosk: 1 });
+    await step(buy, 'Unplug').click();
+    await expect(back.getByTestId('majority-bar')).toContainText(/2 of 3.*[23] leads/);
+    await expect(buy.locator('.event').first()).toContainText('None left here');
+    await next.click();
+    await sell(buy, 1);
+    await expect(result(buy)).toContainText('not yet reported');
+    await savePicture([buy, back, kiosks], info.outputPath('unplugged.png'));
+    await step(buy, 'Plug in').click();
+    await expect(back.locator('.log-row').filter({ hasText: /1 sale reported/i })).toBeVisible();
+
+    const add = kiosks.getByRole('button', { name: 'Add kiosk 4' });
+    await expect(add).toBeInViewport({ ratio: 0.99 });
+    await add.click();
+    await expect(news).toContainText('Kiosk 4 joined', { timeout: START_MS });
+    const fourth = await windowOf(4);
+    await sell(fourth, 1);
+    await expect(result(fourth)).toContainText('Ticket 4');
+    await step(kiosks, 'Show').click();
+    await expect(kiosks.locator('.log-fold').first()).toHaveText(/^\d+ no-ops fill slots \d+ to \d+$/);
+  },
+);
 
 test.describe(() => {
   test.use({ desktop: '3840x2160' });

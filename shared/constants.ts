@@ -23,9 +23,11 @@ export const PAGE_BYTES = 256 * 1024;
 export const PROTOCOL_VERSION = 1;
 
 /** The newest version of commands that this program supports. The log says which version may be proposed. */
-export const COMMANDS_VERSION = 2;
+export const COMMANDS_VERSION = 3;
 /** The version of commands that brought reserves. */
 export const RESERVES_VERSION = 2;
+/** The version of commands that brought printing, admitting and opening a shift offline, and reserves that are renewed without a gap. */
+export const OFFLINE_VERSION = 3;
 
 /** Warnings about a certificate begin this long before it expires. */
 export const EXPIRY_WARNING_MS = 45 * 24 * 60 * 60 * 1000;

@@ -144,6 +144,11 @@ const CORRUPTIONS: Record<Code, Record<string, (s: Sample) => unknown>> = {
     'a response before its request': (s) => Object.assign(s.attempt('r1'), { end: 0 }),
     'two attempts of a client at once': (s) => Object.assign(s.attempt('r2'), { end: s.attempt('c1').start + 1 }),
   },
+  'two-originals': { 'a second original from a ledger': (s) => s.setResponse(s.attempt('p2'), { copies: [0, 0], offline: true }) },
+  'printed-and-cancelled': {
+    'a claim in a ledger': (s) =>
+      s.setResponse(Object.assign(s.attempt('p2'), { call: { ...print('p2'), sale: '3.1' } }), { offline: true }),
+  },
   'log-gap': { 'a missing slot': (s) => s.logs.map((log) => log.splice(8, 1)) },
   'log-diverged': {
     'another entry at one kiosk': (s) => Object.assign(s.logs[2]![6]!, { kind: 'no-op', commands: [] }),

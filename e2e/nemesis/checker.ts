@@ -2,11 +2,20 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec } from '../../shared/domain/site';
 import { computeFigures } from './figures';
 import { Findings } from './findings';
-import { type Attempt, type CommandAttempt, type HistoryLine, type Isolation, isAttempt, isCommand, listAttempts } from './history';
+import {
+  type Attempt,
+  type CommandAttempt,
+  type HistoryLine,
+  type Isolation,
+  isAttempt,
+  isCommand,
+  listAttempts,
+  wasDecidedOffline,
+} from './history';
 import { checkMembership, compareDumps, type Dump } from './logs';
 import { misplacedReads, writesOutOfOrder } from './order';
 import { findSentCommand, Replay } from './replay';
-import { type AttemptsById, checkResponses, checkShows, listWrites } from './responses';
+import { type AttemptsById, checkPrints, checkResponses, checkShows, listWrites } from './responses';
 
 export interface Evidence {
   readonly history: readonly HistoryLine[];
@@ -43,7 +52,7 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
   const replay = new Replay(
     events,
     entries,
-    (logged) => findSentCommand(logged, attemptsById.get(logged.requestId) ?? [], findings),
+    (logged) => findSentCommand(logged, attemptsById.get(logged.offline ?? logged.requestId) ?? [], findings),
     findings,
   );
 
@@ -58,6 +67,7 @@ export function check({ history, dumps, events }: Evidence, minimums: Minimums) 
   }
   for (const { kind, read, other } of misplacedReads(reads, writes))
     findings.add(kind, `the response to ${describe(read.about)} does not fit into the log at that time`, read.about, other?.about);
+  checkPrints(listAttempts(history, 'print'), replay, findings);
   for (const line of history) if (line.type === 'isolation') checkIsolation(line, attempts, attemptsById, findings);
 
   const figures = { ...computeFigures(history), slots: entries.length };
@@ -99,7 +109,9 @@ function checkIsolation(isolation: Isolation, attempts: readonly Attempt[], atte
   }
 }
 
-function neededMajority({ outcome }: CommandAttempt): boolean {
+function neededMajority(attempt: CommandAttempt): boolean {
+  const { outcome } = attempt;
+  if (wasDecidedOffline(attempt)) return false;
   return outcome.kind === 'ok' || (outcome.kind === 'refused' && (outcome.reason === 'sold_out' || outcome.reason === 'not_enough'));
 }
 

@@ -12,6 +12,8 @@ export type Code =
   | 'wrong-result'
   | 'wrong-members'
   | 'phantom'
+  | 'two-originals'
+  | 'printed-and-cancelled'
   | 'not-sent-but-committed'
   // The responses are compared with the reference model.
   | 'lost-ack'

@@ -37,7 +37,7 @@ export interface ShownState {
 
 type Failure =
   /** The log refused the request. This is final. */
-  | { readonly kind: 'refused'; readonly reason: AppliedReason; readonly remaining?: number | undefined }
+  | { readonly kind: 'refused'; readonly reason: AppliedReason; readonly remaining?: number | undefined; readonly offline?: true }
   /** This attempt never left the kiosk. */
   | { readonly kind: 'not-sent'; readonly reason: Exclude<LocalReason, 'timeout'> }
   /** The request may have taken effect, or may still do so. */
@@ -104,7 +104,9 @@ function toOutcome(response: Response): Failure | { readonly kind: 'ok'; readonl
   if (!response.ok) {
     const { reason, remaining } = response;
     if (reason === 'timeout') return { kind: 'unknown' };
-    return isLocal(reason) ? { kind: 'not-sent', reason } : { kind: 'refused', reason, remaining };
+    return isLocal(reason)
+      ? { kind: 'not-sent', reason }
+      : { kind: 'refused', reason, remaining, ...(response.offline && { offline: true }) };
   }
   if (response.op !== 'show') return { kind: 'ok', answer: response };
   const { confirmed, state, log } = response;
@@ -125,7 +127,12 @@ export function isCommand(attempt: Attempt): attempt is CommandAttempt {
   return attempt.call.op !== 'show';
 }
 
-/** Reports whether an attempt got a final response from the log. */
+/** Reports whether a kiosk's ledger decided a print claim or a cancel, so that the response need not be the log's. */
+export function wasDecidedOffline({ outcome }: CommandAttempt): boolean {
+  return outcome.kind === 'ok' ? 'offline' in outcome.answer : 'offline' in outcome;
+}
+
+/** Reports whether an attempt got a final response. */
 export function isSettled({ outcome }: Attempt): boolean {
   return outcome.kind === 'ok' || outcome.kind === 'refused';
 }

@@ -26,10 +26,13 @@ export class Replay {
   ) {
     this.model = new Model(events);
     this.count();
-    for (const { slot, commands } of entries) {
+    // No kiosk loses its data, so a kiosk's id stands for its incarnation.
+    for (const { slot, commands, members, inForce } of entries) {
+      if (members !== undefined && inForce !== undefined) this.model.members = new Map(members.map((kiosk) => [kiosk, String(kiosk)]));
       for (const [index, logged] of commands.entries()) {
         const command = findCommand(logged);
-        if (command !== null) this.execute(command, { slot, index: index + 1 }, logged);
+        const fields = { own: 'own' in logged || undefined, incarnation: String(logged.kiosk) };
+        if (command !== null) this.execute({ ...command, ...fields } as Command, { slot, index: index + 1 }, logged);
       }
       this.count();
     }
@@ -72,8 +75,10 @@ export function toCommand(call: CommandCall, kiosk: KioskId): Command {
  * @param attempts all attempts with the command's request id
  */
 export function findSentCommand(logged: LoggedCommand, attempts: readonly CommandAttempt[], findings: Findings): Command | null {
-  const { op, requestId, kiosk, clerk, at, result } = logged;
-  const sent = attempts.filter((attempt) => matches(logged, { ...commandView(toCommand(attempt.call, attempt.kiosk)), clerk, at }));
+  const { op, requestId, kiosk, clerk, at, result, offline } = logged;
+  const sent = attempts.filter((attempt) =>
+    matches(logged, { ...commandView(toCommand(attempt.call, attempt.kiosk)), requestId, clerk, at }),
+  );
   if (sent[0] === undefined) {
     findings.add('phantom', `${op} ${requestId} is in the log, but no client sent it to kiosk ${kiosk}`, logged);
     return null;
@@ -81,5 +86,10 @@ export function findSentCommand(logged: LoggedCommand, attempts: readonly Comman
   if (sent.every(({ outcome }) => outcome.kind === 'not-sent'))
     findings.add('not-sent-but-committed', `${op} ${requestId} is in the log, but kiosk ${kiosk} said it was not sent`, logged, ...sent);
   // The leader decides the outcome of a membership change. `checkMembership` checks it.
-  return { ...toCommand(sent[0].call, kiosk), ...(op === 'change' && { outcome: result.reason ?? 'done' }) } as Command;
+  return {
+    ...toCommand(sent[0].call, kiosk),
+    requestId,
+    ...(offline && { offline }),
+    ...(op === 'change' && { outcome: result.reason ?? 'done' }),
+  } as Command;
 }

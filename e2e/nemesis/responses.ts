@@ -2,7 +2,7 @@ import { type Expected, fingerprint, listTickets, matches, type Position } from 
 import type { RequestId } from '../../shared/domain/ids';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { Findings } from './findings';
-import { type Attempt, type CommandAttempt, isSettled, type ShowAttempt } from './history';
+import { type Attempt, type CommandAttempt, isSettled, type PrintAttempt, type ShowAttempt, wasDecidedOffline } from './history';
 import { type LogEntryView, signature } from './logs';
 import type { Read, Span, Write } from './order';
 import { type Replay, toCommand } from './replay';
@@ -20,7 +20,7 @@ function toNumber({ slot, index }: Position): number {
 /** Returns a write for each command that took effect. It did so after it was first sent, and before it was first answered. */
 export function listWrites(attemptsById: AttemptsById, replay: Replay): Write<Attempt>[] {
   return replay.executed.map(({ command, position }) => {
-    const attempts = attemptsById.get(command.requestId)!;
+    const attempts = attemptsById.get(('offline' in command && command.offline) || command.requestId)!;
     const same = attempts.filter(({ call, kiosk }) => fingerprint(toCommand(call, kiosk)) === fingerprint(command));
     const first = same.sort((a, b) => a.start - b.start)[0]!;
     const end = Math.min(...attempts.filter((attempt) => isFromLog(attempt, attemptsById, replay)).map((attempt) => attempt.end));
@@ -65,6 +65,7 @@ function hasResult({ call, outcome }: CommandAttempt, result: Expected): boolean
  */
 function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model }: Replay): boolean {
   const { call, kiosk, start, end, outcome } = attempt;
+  if (wasDecidedOffline(attempt)) return false;
   if (call.op !== 'print' || outcome.kind !== 'refused' || outcome.reason !== 'cancelled') return isSettled(attempt);
   const target = model.sales.get(call.sale)?.requestId;
   const endedHereBefore = (other: CommandAttempt) => other.kiosk === kiosk && other.end < start;
@@ -74,6 +75,27 @@ function isFromLog(attempt: CommandAttempt, attemptsById: AttemptsById, { model 
     const hasBegun = cancels.some((other) => other.start < end && other.outcome.kind !== 'not-sent');
     return hasBegun && !cancels.some((other) => endedHereBefore(other) && isSettled(other));
   });
+}
+
+/**
+ * Checks that no ticket has two originals, counting the retries of a claim as one, and that no printed sale is cancelled. This also holds
+ * for claims that were made offline. Returns the number of originals.
+ */
+export function checkPrints(prints: readonly PrintAttempt[], { model }: Replay, findings: Pick<Findings, 'add'>): number {
+  const originals = new Map<string, PrintAttempt>();
+  for (const attempt of prints) {
+    const { call, outcome } = attempt;
+    if (outcome.kind !== 'ok') continue;
+    if (model.sales.get(call.sale)?.status === 'cancelled')
+      findings.add('printed-and-cancelled', `sale ${call.sale} is both printed and cancelled`, attempt);
+    for (const { event, number } of call.tickets.filter((_, index) => outcome.answer.copies[index] === 0)) {
+      const ticket = `${number} of ${event} in sale ${call.sale}`;
+      const first = originals.get(ticket) ?? attempt;
+      if (first.call.requestId !== call.requestId) findings.add('two-originals', `ticket ${ticket} has two originals`, first, attempt);
+      originals.set(ticket, first);
+    }
+  }
+  return originals.size;
 }
 
 /**

@@ -62,5 +62,5 @@ function commandText(command: LoggedCommand, currency: string, width: number): s
   const { requestId, result } = command;
   const { view } = findLoggedDefinition(command.op);
   const outcome = result.ok ? (view.resultText?.(result, currency) ?? 'ok') : result.reason;
-  return `${who}  ${view.commandText(command, currency)} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
+  return `${who}  ${view.commandText(command, currency)}${command.offline ? ' (offline)' : ''} -> ${outcome} (${requestId}${result.duplicate ? ', duplicate' : ''})`;
 }

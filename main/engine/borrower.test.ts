@@ -1,20 +1,26 @@
 import { expect, it } from 'vitest';
+import type { Command } from '../../shared/commands';
+import { RESERVES_VERSION } from '../../shared/constants';
 import { REPORTED_MAX } from '../../shared/domain/reserves';
 import { RESERVE } from '../tickets/testing/office';
 import { order, Rig } from './testing/rig';
 
 const CLOSED = { t: 'closed', reserve: RESERVE };
 
-it('settles once, and only when the reserve is durably closed', () => {
+const ops = (rig: Rig) => rig.proposed.map(({ op }) => op);
+
+it('borrows the next reserve first, and settles the old one only when it is durably closed', () => {
   const rig = new Rig();
   rig.sell('a');
   rig.connect();
+  expect(rig.proposed).toMatchObject([{ op: 'lend', wanted: [{ n: 10 }] }]);
+  expect(rig.escrow.view()!.left).toMatchObject([{ n: 9 }]);
+  rig.apply();
+  expect(rig.escrow.view()!.left).toMatchObject([{ n: 10 }]);
   rig.wait(100);
-  expect(rig.records.at(-1)).toEqual(CLOSED);
-  expect(rig.proposed).toEqual([]);
+  expect([rig.records.at(-1), ops(rig)]).toEqual([CLOSED, ['lend']]);
   rig.sync();
-  rig.wait(100);
-  expect(rig.proposed).toMatchObject([{ op: 'settle', sales: [{ requestId: 'a' }], last: true }]);
+  expect(rig.proposed.slice(1)).toMatchObject([{ op: 'settle', sales: [{ requestId: 'a' }], last: true }]);
 });
 
 it('frees the unsold numbers only with the last page of sales', () => {
@@ -24,9 +30,19 @@ it('frees the unsold numbers only with the last page of sales', () => {
   rig.office.lend(RESERVE);
   for (let sale = 0; sale <= REPORTED_MAX; sale += 1) rig.sell(`sale${sale}`);
   rig.connect();
+  rig.apply();
   rig.sync();
   rig.apply();
-  expect(rig.proposed).toMatchObject([{ last: false }, { last: true, sales: [{ requestId: `sale${REPORTED_MAX}` }] }]);
+  expect(rig.proposed.slice(1)).toMatchObject([{ last: false }, { last: true, sales: [{ requestId: `sale${REPORTED_MAX}` }] }]);
+});
+
+it('reports sales as printed, and keeps its reserve, while other members run an older version', () => {
+  const rig = new Rig();
+  rig.sell('a');
+  Object.assign(rig.office.tickets, { version: RESERVES_VERSION });
+  rig.sell('b');
+  rig.connect();
+  expect(rig.proposed).toMatchObject([{ op: 'settle', last: false, sales: [{ own: true }, { marks: { claims: [1] } }] }]);
 });
 
 it('reports a sale whose reserve the log does not have', () => {
@@ -34,8 +50,8 @@ it('reports a sale whose reserve the log does not have', () => {
   rig.sell('a');
   rig.office.settle([]);
   rig.connect();
-  rig.sync();
-  expect(rig.proposed).toMatchObject([{ op: 'settle', sales: [{ requestId: 'a' }] }]);
+  rig.apply();
+  expect(rig.proposed[1]).toMatchObject({ op: 'settle', sales: [{ requestId: 'a' }] });
 });
 
 it('borrows only when it has a durable ledger', () => {
@@ -60,18 +76,34 @@ it.each<[string, (rig: Rig) => unknown]>([
 });
 
 it.each<[string, (rig: Rig) => unknown]>([
-  ['it is recalled', ({ office }) => office.give(order('a', 95))],
   ['it is written off', ({ office }) => office.writeOff(10)],
   ['keep is lowered', ({ office }) => office.change({ keep: 9 })],
-  ['keep is raised', ({ office }) => office.change({ keep: 11 })],
+  ['keep is raised', ({ office }) => office.change({ capacity: 200, keep: 11 })],
   ['the pool has shrunk', ({ office }) => office.give(order('a', 70))],
-])('closes its reserve when %s', (_, arrange) => {
+])('replaces its reserve when %s', (_, arrange) => {
   const rig = new Rig();
   rig.connect();
   expect(rig.records).toEqual([]);
   arrange(rig);
   rig.wait(100);
+  if (ops(rig).includes('lend')) rig.apply();
   expect(rig.records).toEqual([CLOSED]);
+});
+
+it.each<[string, (rig: Rig) => unknown]>([
+  ['it is recalled', ({ office }) => office.give(order('a', 95))],
+  ['the kiosk stops', (rig) => rig.step({ type: 'stopping' })],
+  [
+    'every category has a quota',
+    ({ office }) => office.change({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) }),
+  ],
+])('returns its reserve when %s', (_, arrange) => {
+  const rig = new Rig();
+  arrange(rig);
+  rig.connect();
+  rig.sync();
+  rig.apply();
+  expect([ops(rig), rig.escrow.hasReturnedAll]).toEqual([['settle'], true]);
 });
 
 it('closes a reserve that was lent after its ledger had ended', () => {
@@ -95,15 +127,14 @@ it('reports the sales of a stolen reserve, and borrows again only with a new cer
   expect(rig.proposed.slice(2)).toMatchObject([{ last: true }, { op: 'lend', certificate: 'B' }]);
 });
 
-it('renews a reserve for its size only after the fair shares have changed', () => {
+it('does not renew a reserve that the pool could not fill, until the fair shares change', () => {
   const rig = new Rig();
   rig.office.settle();
   rig.connect();
-  rig.apply();
-  rig.office.tickets.reserves.judgeSize = () => 'small';
+  rig.apply({ ...rig.proposed[0]!, wanted: [{ event: 'match', n: 1 }] } as Command);
   rig.wait(100);
-  expect(rig.records).toEqual([]);
-  rig.office.change({ keep: 11 });
+  expect(ops(rig)).toEqual(['lend']);
+  rig.office.change({ keep: 9 });
   rig.wait(100);
-  expect(rig.records).toMatchObject([{ t: 'closed' }]);
+  expect(ops(rig)).toEqual(['lend', 'lend']);
 });

@@ -1,51 +1,66 @@
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import { RESERVES_VERSION } from '../../shared/constants';
+import { OFFLINE_VERSION, RESERVES_VERSION } from '../../shared/constants';
 import { type OwnReserve, REPORTED_MAX, type Reserve } from '../../shared/domain/reserves';
-import type { Millis } from '../paxos';
-import { reserveOfSale } from '../tickets';
+import { type Ledger, reserveOfSale } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { LedgerWriter } from './ledgerWriter';
 
-/** Unless somebody waits for it, a reserve is closed only after this long with a leader. On a flapping link it stays open. */
-const STEADY_MS = 2_000;
 /** The id prefix and the clerk of the commands that a kiosk issues by itself. */
 const OWN = 'auto:';
 const CLERK = 'kiosk';
 
 /** Reports whether a kiosk issued this command by itself. Such a command is not resumed after a restart, and no clerk is asked about it. */
-export function isAutomatic({ requestId, clerk }: Command): boolean {
-  return requestId.startsWith(OWN) && clerk === CLERK;
+export function isAutomatic(command: Command): boolean {
+  return (command.requestId.startsWith(OWN) && command.clerk === CLERK) || 'offline' in command;
 }
 
 type Contents<C = Command> = C extends Command ? Omit<C, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at'> : never;
 
+/** How many numbers of each event a kiosk should hold. */
+type Shares = ReadonlyMap<string, number>;
+
 /**
- * Keeps this kiosk's reserve: it closes the reserve, settles it, and asks for the next one. Each step follows from the applied log and
- * the ledger, so a restart continues where the kiosk was. One command is in flight at a time.
+ * Reports this kiosk's ledger, and keeps its reserve at the fair share. It has one rule: if the reserve is too small or too large, it
+ * borrows a new one, and only then closes and settles the old one. Each step follows from the applied log and the ledger, so a restart
+ * continues where the kiosk was.
  */
 export class Borrower {
   reported: OwnReserve['reported'] = null;
-  private asked: Command | null = null;
-  private counter = 0;
-  private ledSince: Millis | null = null;
+  /** The kiosk is about to stop, so it should hold nothing. */
+  isStopping = false;
+  /** The `lend`, `settle` or other command of its own that is in flight, and the fair shares when it was proposed. */
+  private asked: { readonly command: Command; readonly shares: string } | null = null;
   /** The last reserve that this run has borrowed, and the fair shares at that time. */
-  private borrowed: { readonly reserve: string | null; readonly fairShares: string } | null = null;
+  private borrowed: { readonly reserve: string | null; readonly shares: string } | null = null;
+  private counter = 0;
+  private readonly ledger: Ledger;
 
   constructor(
     private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
-  ) {}
+  ) {
+    this.ledger = writer.ledger;
+  }
+
+  /** Whether the log has everything that the ledger has, and this kiosk holds no reserve that it could return. */
+  get hasReturnedAll(): boolean {
+    const { ledger } = this;
+    const holds = this.held.some(({ id, state }) => state === 'open' && !ledger.isLost(id));
+    return !holds && ledger.unreported().length === 0 && ledger.nextReports(1).length === 0;
+  }
 
   onApplied(command: Command, result: CommandResult): void {
-    if (command.requestId !== this.asked?.requestId) return;
+    if (command.requestId !== this.asked?.command.requestId) return;
+    const { shares } = this.asked;
     this.asked = null;
-    // This run asked for the reserve, so no earlier run can have sold from it.
-    if (result.ok && result.op === 'lend' && result.reserve !== null && this.writer.ledger.isLost(result.reserve))
-      this.writer.write({ t: 'resumed', reserve: result.reserve });
-    if (result.ok && result.op === 'lend') this.borrowed = { reserve: result.reserve, fairShares: this.fairShares };
+    if (result.ok && result.op === 'lend') {
+      this.borrowed = { reserve: result.reserve, shares };
+      // This run proposed the command, so no earlier run can have seen its slot.
+      if (this.ledger.mustResume) this.writer.write({ t: 'resumed', reserve: result.reserve ?? `${result.slot}.1` });
+    }
     if (command.op !== 'settle' || !result.ok || result.op !== 'settle' || result.sales.length + result.notes.length === 0) return;
-    for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.writer.ledger.skip(sale);
+    for (const { kind, sale } of result.notes) if (kind === 'event_lost') this.ledger.skip(sale);
     const { reserve } = command;
     const before = this.reported?.reserve === reserve ? this.reported : { sales: 0, notes: [] };
     this.reported = { reserve, sales: before.sales + result.sales.length, notes: [...before.notes, ...result.notes] };
@@ -53,23 +68,26 @@ export class Borrower {
 
   /** A snapshot may have skipped the entry of the command. */
   onInstalled(): void {
-    if (this.asked !== null) this.deps.tell({ type: 'withdraw', requestId: this.asked.requestId });
+    if (this.asked !== null) this.deps.tell({ type: 'withdraw', requestId: this.asked.command.requestId });
     this.asked = null;
   }
 
-  /** @param hurry a client waits for the report */
-  tick(hurry: boolean): void {
-    const { replica, tickets, config, rules, now, tell } = this.deps;
-    this.ledSince = replica.canPropose ? (this.ledSince ?? now()) : null;
-    if (this.ledSince === null || this.asked !== null || tickets().commandsVersion < RESERVES_VERSION) return;
-    if (!rules.maySettle(this.writer.ledger.length, this.writer.durable)) return;
-    const contents = this.fromSiteFile() ?? this.next(hurry || now() - this.ledSince >= STEADY_MS);
+  tick(): void {
+    const { replica, tickets, config, rules, tell } = this.deps;
+    if (!replica.canPropose || tickets().commandsVersion < RESERVES_VERSION) return;
+    if (!rules.maySettle(this.ledger.length, this.writer.durable)) return;
+    for (const command of this.isUpgraded ? this.ledger.nextReports(REPORTED_MAX) : [])
+      if (!replica.isSending(command.requestId)) tell({ type: 'propose', command });
+    if (this.asked !== null) return;
+    const { shares } = this;
+    const contents = this.fromSiteFile() ?? this.next(shares);
     if (contents === null) return;
     this.counter += 1;
     const { kiosk } = config.self;
     const requestId = `${OWN}k${kiosk}-${config.firstRound.toString(36)}:${this.counter}`;
-    this.asked = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.clusterTime };
-    tell({ type: 'propose', command: this.asked });
+    const command = { ...contents, requestId, kiosk, clerk: CLERK, issued: tickets().applied, at: replica.clusterTime };
+    this.asked = { command, shares: [...shares].join() };
+    tell({ type: 'propose', command });
   }
 
   /** What the site file says and the log does not know yet. */
@@ -83,65 +101,94 @@ export class Borrower {
     return { op: 'event', action: { kind: 'change', event: event.id, keep: event.keep } };
   }
 
-  /** The next command; null for none, or if a record has to be durable first. @param steady there is time for what is not urgent */
-  private next(steady: boolean): Contents | null {
-    const { config, tickets } = this.deps;
-    const { ledger } = this.writer;
-    const { incarnation } = config.self;
-    const held = tickets().reserves.heldBy(incarnation);
-    const unreported = ledger.unreported();
-    // The log may not show the reserve of an unreported sale: after a restart, or a recovery.
-    const reserve = unreported[0] === undefined ? held?.id : reserveOfSale(unreported[0].sale);
-    if (reserve === undefined) return this.lend();
-    if (ledger.isClosed(reserve)) {
-      const sales = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
-      const isEmpty = held?.id === reserve && held.items.every((item) => item.tickets.length === 0);
-      // The next reserve under this certificate would be written off too, and so on until the pool is empty. So this one is not ended.
-      const isStolen = held?.state === 'stolen' && held.certificate === config.certificate();
-      // A lost reserve waits for the operator's write-off.
-      const mayEnd = !isStolen && (!ledger.isLost(reserve) || this.deps.rules.mayEndLost(isEmpty));
-      if (!mayEnd && sales.length === 0) return null;
-      return { op: 'settle', reserve, incarnation, sales: sales.slice(0, REPORTED_MAX), last: mayEnd && sales.length <= REPORTED_MAX };
+  /** Returns the next command; null for none, or if a record has to be durable first. */
+  private next(shares: Shares): Contents | null {
+    const { ledger, held } = this;
+    const newest = held.at(-1);
+    const current = newest?.state === 'open' && ledger.inUse && !ledger.isClosed(newest.id) ? newest : null;
+    const size = current === null ? 'small' : this.judgeSize(current, shares);
+    // The old reserve is settled before another is borrowed, so a kiosk holds at most two. A lost one waits for the operator.
+    const old = held.find((reserve) => reserve !== current && !ledger.isLost(reserve.id));
+    if (old === undefined && size !== 'right' && this.isUpgraded) {
+      const wanted = [...shares].map(([event, n]) => ({ event, n: this.obtainable(event, n) })).filter(({ n }) => n > 0);
+      // After a loss the kiosk needs a `lend` of its own in the log, even an empty one.
+      if (wanted.length > 0 || ledger.mustResume) return this.lend(wanted);
     }
-    const size = held === undefined ? 'right' : this.judgeSize(held);
-    if (size === 'large' || !ledger.inUse || (steady && (size === 'small' || unreported.length > 0)))
-      this.writer.write({ t: 'closed', reserve });
-    return null;
-  }
-
-  private lend(): Contents | null {
-    const { config, tickets } = this.deps;
-    const { kiosk, incarnation } = config.self;
-    const { reserves, now } = tickets();
-    const { inUse } = this.writer.ledger;
-    if (reserves.shares(kiosk, now).size === 0 || !tickets().isMember(incarnation)) {
-      if (inUse) this.writer.write({ t: 'ended' });
+    const unwanted = old ?? (size === 'large' ? current : null);
+    if (unwanted !== null && !ledger.isClosed(unwanted.id)) {
+      this.writer.write({ t: 'closed', reserve: unwanted.id });
       return null;
     }
-    const certificate = config.certificate();
-    if (config.isRevoked(certificate)) return null;
-    if (inUse) return { op: 'lend', incarnation, certificate, after: reserves.findNewest(kiosk) };
+    if (ledger.inUse && held.length === 0 && shares.size === 0 && this.hasReturnedAll) this.writer.write({ t: 'ended' });
+    return this.settle();
+  }
+
+  private lend(wanted: { event: string; n: number }[]): Contents | null {
+    const { config, tickets } = this.deps;
+    const { kiosk, incarnation } = config.self;
+    if (this.ledger.inUse)
+      return { op: 'lend', incarnation, certificate: config.certificate(), after: tickets().reserves.findNewest(kiosk), wanted };
     this.writer.write({ t: 'begun', uid: config.uid });
     return null;
   }
 
+  /** Returns the command that reports the oldest unreported sales or ends a closed reserve; null if there is nothing to do. */
+  private settle(): Contents | null {
+    const { ledger, held } = this;
+    // A sale needs the number of its shift.
+    if (ledger.hasUnreportedOpening) return null;
+    const unreported = ledger.unreported();
+    // The log may not show the reserve of an unreported sale: after a restart, or a recovery.
+    const reserve = unreported[0] === undefined ? held.find((one) => this.mayEnd(one))?.id : reserveOfSale(unreported[0].sale);
+    if (reserve === undefined) return null;
+    const all = unreported.filter(({ sale }) => reserveOfSale(sale) === reserve);
+    const sales = all.slice(0, REPORTED_MAX).map((sale) => (sale.own ? sale : ledger.standalone(sale)));
+    const last = sales.length === all.length && held.some((one) => one.id === reserve && this.mayEnd(one));
+    return { op: 'settle', reserve, incarnation: this.deps.config.self.incarnation, sales, last };
+  }
+
+  /** Reports whether the unsold numbers of a reserve may be returned. */
+  private mayEnd({ id, state, certificate, items }: Reserve): boolean {
+    const { config, rules } = this.deps;
+    // The next reserve under this certificate would be written off too, and so on until the pool is empty. So this one is not ended.
+    if (!this.ledger.isClosed(id) || (state === 'stolen' && certificate === config.certificate())) return false;
+    return !this.ledger.isLost(id) || rules.mayEndLost(items.every(({ tickets }) => tickets.length === 0));
+  }
+
   /**
-   * The size of a reserve counts only if the fair shares have changed since it was lent. Lending and settling do not change them, so
-   * kiosks can't keep each other renewing their reserves. See "An idle site writes nothing" in docs/reserves.md.
+   * A reserve is large if it has more than `keep` or than twice the fair share of an event. It is small if it has less than half of that
+   * share, or less than `keep` although there is enough for all kiosks. See "An idle site writes nothing" in docs/reserves.md.
    */
-  private judgeSize(held: Reserve): 'large' | 'small' | 'right' {
-    const { reserves, now } = this.deps.tickets();
-    if (reserves.mustReturn(held, now)) return 'large';
-    const isUnchanged = this.borrowed?.reserve === held.id && this.borrowed.fairShares === this.fairShares;
-    return isUnchanged ? 'right' : reserves.judgeSize(held, this.members, now);
+  private judgeSize(reserve: Reserve, shares: Shares): 'large' | 'small' | 'right' {
+    const { ledger, borrowed } = this;
+    const unsold = (event: string) => ledger.unsold(reserve, event).length;
+    const keep = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
+    if (reserve.items.some(({ event }) => unsold(event) > Math.min(keep(event), 2 * (shares.get(event) ?? 0)))) return 'large';
+    // The pool could not lend more when this was borrowed, and nothing has changed since.
+    if (borrowed?.reserve === reserve.id && borrowed.shares === [...shares].join() && !ledger.hasSoldFrom(reserve.id)) return 'right';
+    return [...shares].some(([event, n]) => unsold(event) < this.obtainable(event, n === keep(event) ? n : n / 2)) ? 'small' : 'right';
   }
 
-  private get fairShares(): string {
-    const { reserves, now } = this.deps.tickets();
-    return reserves.fairShares(this.members, now).join();
+  /** Returns how many of `n` numbers the pool of an event can lend now. */
+  private obtainable(event: string, n: number): number {
+    return Math.min(n, this.deps.tickets().inventory.get(event)!.available);
   }
 
-  private get members(): number {
-    return this.deps.tickets().memberships.at(-1)!.members.length;
+  private get shares(): Shares {
+    const { config, tickets } = this.deps;
+    const { kiosk, incarnation } = config.self;
+    const { reserves, memberships, now } = tickets();
+    const shares = reserves.fairShares(kiosk, memberships.at(-1)!.members.length, now);
+    const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !config.isRevoked(config.certificate());
+    return shares.size === 0 || mayHold() ? shares : new Map();
+  }
+
+  private get held(): readonly Reserve[] {
+    return this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
+  }
+
+  /** Whether all members understand this version's `lend` and reports. Until then the kiosk only settles. */
+  private get isUpgraded(): boolean {
+    return this.deps.tickets().commandsVersion >= OFFLINE_VERSION;
   }
 }

@@ -3,11 +3,11 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import type { FenceKind, FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LedgerRecord } from '../../shared/domain/reserves';
 import type { EventSpec, Locality } from '../../shared/domain/site';
 import type { LocalizedMessage } from '../../shared/i18n/messages';
 import type { AppliedEntry } from '../log/appliedEntry';
 import type { JournalRecord } from '../log/journal';
+import type { LedgerRecord } from '../log/ledger';
 import type { LogStatus, Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
@@ -76,6 +76,8 @@ export type Event =
   | { readonly type: 'handshake'; readonly from: Identity; readonly status: LogStatus; readonly linked: boolean }
   /** The time of the newest command in the archive, in ms since 1970. It is needed only if the journal holds no command. */
   | { readonly type: 'last-sale'; readonly at: number }
+  /** The kiosk is about to stop in an orderly way, so it returns its reserve. */
+  | { readonly type: 'stopping' }
   /** The kiosk has failed, or is shutting down if `failure` is null. All requests and reads end at once, now and in the future. */
   | { readonly type: 'halt'; readonly failure: LocalizedMessage | null };
 

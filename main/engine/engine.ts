@@ -2,8 +2,10 @@ import type { SaleView } from '../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
+import { OFFLINE_VERSION } from '../../shared/constants';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
+import type { ShiftView } from '../../shared/domain/shifts';
 import { appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -12,7 +14,7 @@ import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, HASH_INTERVAL, type Identity, type Input, type Lsn, type Millis, type Ready, Replica } from '../paxos';
-import type { Tickets } from '../tickets';
+import { newShift, type Tickets, toShiftView } from '../tickets';
 import { isAutomatic } from './borrower';
 import { bootstrapWith, COMMAND_TRAITS, describeReplica, type EngineView } from './consensus';
 import type { Effect, EngineConfig, EngineDeps, Event, Stop } from './effects';
@@ -82,6 +84,7 @@ export class Engine {
         completeBootstrap: bootstrapWith(config.events, config.locality),
         vetoRemoval: ({ change, without = [] }) =>
           this.application.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !without.includes(id)) ? 'lent' : null,
+        journalsFirst: (command) => this.application.commandsVersion >= OFFLINE_VERSION && rules.journalsFirst(command),
         hasResult: (command) => isAutomatic(command) || this.application.knownResult(command) !== null,
         logVersion: () => this.application.commandsVersion,
         deadline: () => this.application.deadline,
@@ -139,6 +142,13 @@ export class Engine {
     return this.escrow.ledger.view(id) ?? this.application.sale(id);
   }
 
+  /** Returns a clerk's open shift at this kiosk, or null. One that was opened offline has the number 0 until it is reported. */
+  findOpenShift(clerk: string): ShiftView | null {
+    const opening = this.escrow.ledger.unreportedOpening(clerk);
+    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.kiosk, clerk);
+    return toShiftView(newShift(0, this.application.applied, opening, opening.action.float));
+  }
+
   /** The secret in the codes of such a sale's tickets; null if there is no such sale. */
   saleSecret(id: string): number | null {
     return this.escrow.ledger.unreportedSale(id)?.secret ?? this.application.saleSecret(id);
@@ -149,9 +159,9 @@ export class Engine {
     return this.escrow.ledger.knownResult(command) === null ? this.application.knownResult(command) : null;
   }
 
-  /** Reports whether this request was sold from the reserve. */
-  wasSoldOffline(id: RequestId): boolean {
-    return this.escrow.ledger.findByRequest(id) !== undefined;
+  /** Reports whether the ledger has served this request. */
+  wasServedOffline(id: RequestId): boolean {
+    return this.escrow.ledger.has(id);
   }
 
   /** Returns the command with this id if it is in flight from this kiosk, and otherwise null. */
@@ -189,6 +199,11 @@ export class Engine {
     return this.replica.responseMs(kiosk);
   }
 
+  /** Reports whether a linked kiosk has stopped responding. */
+  isSilent(kiosk: KioskId): boolean {
+    return this.replica.isSilent(kiosk);
+  }
+
   view(now: Millis): EngineView {
     const view = describeReplica(this.replica.view(now));
     return { ...view, pending: this.escrow.pending(view.pending) };
@@ -206,7 +221,7 @@ export class Engine {
 
   /** Handles the events that concern clients, who get a response even from a stopped engine, and passes on the others. */
   private handle(event: Event): void {
-    if (event.type === 'request') this.requests.start(event);
+    if (event.type === 'request') this.requests.start({ ...event, command: this.escrow.complete(event.command) });
     else if (event.type === 'read') this.reads.start(event);
     else if (event.type === 'halt') this.halt(event.failure);
     else if (!this.stopped && !this.escrow.intercepts(event)) this.dispatch(event);
@@ -215,6 +230,7 @@ export class Engine {
   private dispatch(event: Exclude<Event, { type: 'request' | 'read' | 'halt' }>): void {
     switch (event.type) {
       case 'recorded':
+      case 'stopping':
         return;
       case 'appended':
         this.tell(this.appended());
@@ -239,7 +255,8 @@ export class Engine {
       case 'message': {
         const { type, from, message } = event;
         this.compareVersions(message);
-        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer') this.tell({ type, from, message });
+        if (message.t !== 'history-request' && message.t !== 'history-page' && message.t !== 'printer' && message.t !== 'addresses')
+          this.tell({ type, from, message });
         return;
       }
       case 'slept':

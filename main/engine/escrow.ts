@@ -2,7 +2,8 @@ import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
 import type { CommandResult } from '../../shared/commands/results';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LedgerRecord, OwnReserve, Reserve } from '../../shared/domain/reserves';
+import type { OwnReserve, Reserve } from '../../shared/domain/reserves';
+import type { LedgerRecord } from '../log/ledger';
 import { Ledger, type Refused } from '../tickets';
 import { Borrower, isAutomatic } from './borrower';
 import type { EngineDeps, Event } from './effects';
@@ -16,7 +17,7 @@ import type { SplitBrainGuard } from './splitBrainGuard';
 /** What a kiosk has to know after a power cut to sell offline: its reserve and its membership, the prices, the clerks and their drawers. */
 const NEEDED_OFFLINE: ReadonlySet<Command['op']> = new Set(['lend', 'write-off', 'import', 'change', 'event', 'clerk', 'shift']);
 
-/** This kiosk's part in the reserves (docs/reserves.md). It sees each event before the replica does, and each applied command. */
+/** This kiosk's offline work (docs/reserves.md). It sees each event before the replica does, and each applied command. */
 export class Escrow {
   readonly ledger: Ledger;
   private readonly writer: LedgerWriter;
@@ -29,14 +30,14 @@ export class Escrow {
   constructor(
     private readonly deps: EngineDeps,
     records: readonly LedgerRecord[],
-    requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult'>,
+    requests: Pick<PendingRequests, 'onInFlight' | 'onLedgerResult' | 'isBeingCancelled'>,
     guard: Pick<SplitBrainGuard, 'maySellOffline'>,
     fences: Pick<Fences, 'isFenced'>,
   ) {
     this.ledger = new Ledger(deps.tickets, records);
     this.writer = new LedgerWriter(deps, this.ledger, requests);
     this.recalls = new Recalls(deps, this.ledger, requests);
-    this.seller = new Seller(deps, this.writer, this.recalls, guard, fences);
+    this.seller = new Seller(deps, this.writer, this.recalls, requests, guard, fences);
     this.borrower = new Borrower(deps, this.writer);
   }
 
@@ -47,27 +48,42 @@ export class Escrow {
 
   /** The log shows a reserve of this incarnation, which asks for none before it has a ledger. */
   get lostLedger(): boolean {
-    return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation) !== undefined;
+    return this.ledger.length === 0 && this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation).length > 0;
   }
 
   /** The reserve of this kiosk that waits for a write-off, because the ledger may lack some of its sales; null for none. */
   get lostReserve(): Reserve | null {
     const held = this.deps.tickets().reserves.heldBy(this.deps.config.self.incarnation);
-    return held !== undefined && this.ledger.isLost(held.id) ? held : null;
+    return held.find(({ id, state }) => state === 'open' && this.ledger.isLost(id)) ?? null;
   }
 
-  /** Null if this kiosk has never asked for a reserve. */
+  /** Null if this kiosk has never asked for a reserve or worked offline. */
   view(): OwnReserve | null {
     const { ledger, offline } = this;
     if (ledger.length === 0) return null;
-    const { reserve } = this.seller;
-    const left = reserve?.items.map(({ event }) => ({ event, n: ledger.unsold(reserve, event).length })) ?? [];
-    return { alone: offline, left, unreported: ledger.unreported().map(({ sale }) => sale), reported: this.borrower.reported };
+    const unreported = ledger.unreported().map(({ sale }) => sale);
+    const scans = ledger.unreportedCommands().filter(({ op }) => op === 'admit').length;
+    return { alone: offline, left: this.seller.left, unreported, scans, reported: this.borrower.reported };
   }
 
   /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
     return this.seller.findRefusal(command);
+  }
+
+  /** Adds to a client's command what depends on the ledger. */
+  complete(command: Command): Command {
+    return this.seller.complete(command);
+  }
+
+  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
+  owns(sale: string): boolean {
+    return this.seller.owns(sale);
+  }
+
+  /** Whether the log has everything that the ledger has, and this kiosk holds no reserve that it could return. */
+  get hasReturnedAll(): boolean {
+    return this.borrower.hasReturnedAll;
   }
 
   /** Whether the holder of a reserve is known to run. */
@@ -78,7 +94,7 @@ export class Escrow {
   /** The clients' commands whose outcome is unknown. @param sent those that the replica knows of */
   pending(sent: readonly Command[]): readonly Command[] {
     const byId = new Map([...sent, ...this.recalls.pending].map((command) => [command.requestId, command]));
-    return [...byId.values()].filter((command) => !isAutomatic(command) && this.ledger.findByRequest(command.requestId) === undefined);
+    return [...byId.values()].filter((command) => !isAutomatic(command) && !this.ledger.has(command.requestId));
   }
 
   /** @returns true if the replica must not get this event */
@@ -88,6 +104,7 @@ export class Escrow {
       this.seller.onWithdrawn(event.requestId);
       this.recalls.onWithdrawn(event.requestId);
     }
+    if (event.type === 'stopping') this.borrower.isStopping = true;
     if (event.type === 'recorded') this.writer.onRecorded();
     this.isDue ||= event.type === 'tick' || event.type === 'recorded';
     return false;
@@ -117,7 +134,7 @@ export class Escrow {
     if (this.isDue) {
       this.isDue = false;
       this.recalls.tick();
-      this.borrower.tick(this.seller.awaitsReport);
+      this.borrower.tick();
     }
     this.writer.flush();
   }

@@ -1,6 +1,6 @@
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
-import type { LedgerRecord } from '../../shared/domain/reserves';
+import type { LedgerRecord } from '../log/ledger';
 import type { Ledger } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { PendingRequests } from './pendingRequests';
@@ -22,6 +22,7 @@ export class LedgerWriter {
   }
 
   write(record: LedgerRecord): void {
+    if (this.ledger.length === 0 && record.t !== 'begun') this.write({ t: 'begun', uid: this.deps.config.uid });
     this.ledger.add(record);
     this.waiting.push(record);
   }
@@ -30,7 +31,7 @@ export class LedgerWriter {
   respond(command: Command, result: CommandResult): void {
     // If the disk hangs, the client must not hear "not sold".
     this.requests.onInFlight(command.requestId);
-    this.responses.push({ command, result, after: this.ledger.length });
+    this.responses.push({ command, result: result.ok ? result : { ...result, offline: true }, after: this.ledger.length });
   }
 
   onRecorded(): void {

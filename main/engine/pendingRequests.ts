@@ -25,8 +25,8 @@ interface PendingRequest {
 export interface Results {
   /** Returns the result that the applied log has for the command; null if it has none, or if the ledger will respond. */
   findResult(command: Command): CommandResult | null;
-  /** Reports whether the request was sold from the reserve. Its attempt through the log was abandoned, so that result does not count. */
-  wasSoldOffline(id: RequestId): boolean;
+  /** Reports whether the ledger has served the request. Its attempt through the log was abandoned, so that result does not count. */
+  wasServedOffline(id: RequestId): boolean;
 }
 
 /**
@@ -193,10 +193,10 @@ export class PendingRequests {
       const { command } = request;
       const isOwn = applied !== null && request.first && isSameAttempt(command, applied);
       // Another request may use the same id for something else, so each gets the log's result for its own command.
-      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.results.wasSoldOffline(id);
+      const isCurrent = isOwn && current !== undefined && current.duplicate === undefined && !this.results.wasServedOffline(id);
       const result = isCurrent ? current : this.results.findResult(command);
       if (result === null) {
-        if (this.results.wasSoldOffline(id)) this.inFlight.set(id, command);
+        if (this.results.wasServedOffline(id)) this.inFlight.set(id, command);
         continue;
       }
       const leader = command.op === 'change' && command.change.kind === 'leader' ? command.change.kiosk : null;

@@ -45,7 +45,7 @@ it('gives up the reserve of a running kiosk only after ten seconds with a leader
   rig.wait(60_000);
   rig.connect();
   rig.apply();
-  rig.wait(8_000);
+  rig.wait(10_000);
   expect(retries(rig)).toMatchObject([{ without: [] }, { without: [RESERVE] }]);
 });
 

@@ -46,8 +46,7 @@ export class Recalls {
 
   /** Sees a client's command. Returns true if the replica must not get it, because it is already being retried. */
   intercepts(command: Command): boolean {
-    const mayRecall = command.op === 'buy' || command.op === 'hold' || (command.op === 'change' && command.change.kind === 'remove');
-    if (mayRecall && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, inFlight: false });
+    if (mayRecall(command) && !this.asked.has(command.requestId)) this.asked.set(command.requestId, { command, inFlight: false });
     return this.recalls.has(command.requestId);
   }
 
@@ -139,4 +138,9 @@ export class Recalls {
     this.asked.delete(id);
     this.recalls.delete(id);
   }
+}
+
+function mayRecall(command: Command): command is Recalling {
+  if (command.op === 'change') return command.change.kind === 'remove';
+  return command.op === 'buy' || command.op === 'hold' || (command.op === 'event' && 'capacity' in command.action);
 }

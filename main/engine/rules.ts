@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { type Lsn, RULES, type Rules } from '../paxos';
 
 /** The decisions of the engine that safety depends on. Tests replace one at a time with a wrong one and must catch it. */
@@ -13,6 +14,16 @@ export interface EngineRules extends Rules {
   maySettle(written: number, durable: number): boolean;
   /** Whether a kiosk may end a reserve of which its ledger may lack sales: only if no numbers are left that this would free. */
   mayEndLost(isEmpty: boolean): boolean;
+  /** Whether a kiosk may claim the tickets of a sale in its ledger: only if it owns the sale. */
+  mayPrintOffline(isOwner: boolean): boolean;
+  /** Whether a kiosk may use its rights as the owner of a sale: only if its ledger has all of its claims. */
+  actsAsOwner(isComplete: boolean): boolean;
+  /** Whether the owner of a sale may propose to cancel it: only if its ledger has no claim. */
+  mayCancel(isClaimed: boolean): boolean;
+  /** Which of the commands that are in flight the ledger counts as applied: all of them. */
+  countsInFlight(commands: readonly Command[]): readonly Command[];
+  /** Whether a command must be journaled before it leaves, so that it is known to be in flight after a crash. */
+  journalsFirst(command: Command): boolean;
   /** Whether a client may be told that nothing was done: only if its command is not in flight. */
   mayRefuse(isInFlight: boolean): boolean;
   /** Whether this kiosk must stop selling, even from its reserve, because these members have another state and no side has a majority. */
@@ -26,6 +37,11 @@ export const ENGINE_RULES: EngineRules = {
   mayAnswer: (after, durable) => after <= durable,
   maySettle: (written, durable) => written <= durable,
   mayEndLost: (isEmpty) => isEmpty,
+  mayPrintOffline: (isOwner) => isOwner,
+  actsAsOwner: (isComplete) => isComplete,
+  mayCancel: (isClaimed) => !isClaimed,
+  countsInFlight: (commands) => commands,
+  journalsFirst: (command) => ['print', 'cancel', 'admit'].includes(command.op) && !('offline' in command),
   mayRefuse: (isInFlight) => !isInFlight,
   isDisputed: (by) => by.length > 0,
 };

@@ -68,18 +68,22 @@ describe('an offline kiosk', () => {
 });
 
 describe('an unreported sale', () => {
-  it('is printed from the ledger until its reserve is closed, and through the log after the report', () => {
+  it('is printed from the ledger until the log has its claims', () => {
     const print = (id: string) => command(id, { op: 'print', sale: '3.1001', tickets: [{ event: 'match', number: 1 }] });
     const rig = new Rig();
     rig.sell('a');
     rig.ask(print('first'));
     rig.sync();
     rig.connect();
-    rig.sync();
-    rig.ask(print('second'));
-    expect(rig.records.map(({ t }) => t)).toEqual(['sale', 'page', 'closed']);
     rig.apply();
-    expect(rig.proposed).toContainEqual(print('second'));
+    rig.sync();
+    rig.apply();
+    rig.ask(print('second'));
+    rig.sync();
+    expect(rig.results.slice(1)).toMatchObject([{ copies: [0] }, { copies: [1] }]);
+    for (const offline of ['first', 'second']) rig.apply(rig.proposed.find((one) => 'offline' in one && one.offline === offline)!);
+    expect(rig.office.tickets.sale('3.1001')!.items[0]!.printed).toEqual([2]);
+    expect(rig.ask(print('third'))).toBe(false);
   });
 
   it('is not cancelled offline', () => {
@@ -98,9 +102,10 @@ describe('an unreported sale', () => {
     rig.sell('a');
     rig.connect();
     expect(rig.ask(command('x', contents))).toBe(true);
+    rig.apply();
     rig.sync();
     rig.apply();
-    expect(rig.proposed.map(({ op }) => op)).toEqual(['settle', contents.op, 'lend']);
+    expect(rig.proposed.map(({ op }) => op)).toEqual(['lend', 'settle', contents.op]);
   });
 });
 
@@ -109,6 +114,7 @@ it("a cancel of an offline sale does not hit another kiosk's sale with the same 
   rig.sell('a');
   rig.office.give({ ...order('a'), kiosk: 2 });
   rig.connect();
+  rig.apply();
   rig.sync();
   rig.apply();
   expect(rig.ask(command('x', { op: 'cancel', target: 'a' }))).toBe(true);

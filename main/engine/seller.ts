@@ -1,27 +1,43 @@
 import type { Command } from '../../shared/commands';
 import type { BuyCommand } from '../../shared/commands/buy';
+import type { CancelCommand } from '../../shared/commands/cancel';
+import { OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LedgerRecord, Reserve, ReserveSale } from '../../shared/domain/reserves';
+import type { OwnReserve, Reserve } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
+import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { CLOCK_OFF_MS, type Millis } from '../paxos';
-import { cancelledBy, type Ledger, type Refused, reserveOfSale } from '../tickets';
+import { type Ledger, type Refused, refused, saleId } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
 import type { LedgerWriter } from './ledgerWriter';
+import type { PendingRequests } from './pendingRequests';
 import type { Recalls } from './recalls';
 import type { SplitBrainGuard } from './splitBrainGuard';
 
-/** A buy waits until the kiosk has been without a leader for this long. It is less than the time after which a client hears `no_majority`. */
+/**
+ * Without a leader, a request is served offline once either it or the kiosk has waited this long. It is less than the time after which a
+ * client hears `no_majority`.
+ */
 const OFFLINE_MS = 500;
 /** A kiosk that reaches a majority waits this long for the election. */
-const ELECTION_MS = 2_000;
+const ELECTION_MS = 1_000;
 
-/** Sells and prints from this kiosk's reserve while no leader is reached. A kiosk that is wrong about being cut off does no harm. */
+/** A client's command, and when it came. */
+interface Waiting<C = Command> {
+  readonly command: C;
+  readonly since: Millis;
+}
+
+/**
+ * Serves clients from the ledger while no leader is reached: it sells from the reserve, prints this kiosk's sales, admits at the gate, and
+ * opens a shift. A kiosk that is wrong about being offline neither sells a ticket twice nor prints two originals.
+ */
 export class Seller {
-  /** Buys that a client waits for. */
-  private readonly buys = new Map<RequestId, BuyCommand>();
-  /** Commands that the replica has not seen, because they concern the ledger. */
-  private waiting: Command[] = [];
+  /** The commands that were passed on to the replica, and that the ledger can serve instead. */
+  private readonly proposed = new Map<RequestId, Waiting<BuyCommand | OfflineCommand>>();
+  /** The commands that the replica has not seen, because they concern the ledger. */
+  private held: Waiting[] = [];
   /** When a leader was last reached, or this run began. */
   private ledAt: Millis | null = null;
   /** If this machine's clock was wrong then: the site's time minus the monotonic clock. */
@@ -34,6 +50,7 @@ export class Seller {
     private readonly deps: EngineDeps,
     private readonly writer: LedgerWriter,
     private readonly recalls: Recalls,
+    private readonly requests: Pick<PendingRequests, 'isBeingCancelled'>,
     private readonly guard: Pick<SplitBrainGuard, 'maySellOffline'>,
     private readonly fences: Pick<Fences, 'isFenced'>,
   ) {
@@ -41,149 +58,247 @@ export class Seller {
     this.inherited = new Set(deps.replica.view(0).pending.map(({ requestId }) => requestId));
   }
 
-  /** The reserve that this kiosk may sell from: open in its log, and not closed in its ledger. */
+  /** The reserve that this kiosk may sell from: its newest, if that is open in its log and not closed in its ledger. */
   get reserve(): Reserve | null {
     const { config, tickets } = this.deps;
     const { incarnation } = config.self;
-    const reserve = tickets().reserves.heldBy(incarnation);
+    const reserve = tickets().reserves.heldBy(incarnation).at(-1);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
     return tickets().isMember(incarnation) && !config.isRevoked(reserve.certificate) ? reserve : null;
   }
 
   /** Whether buys are sold from the reserve. */
   get offline(): boolean {
-    const { replica, config } = this.deps;
-    if (this.reserve === null || replica.canPropose) return false;
-    return (!replica.electing || this.leaderlessMs >= ELECTION_MS) && this.guard.maySellOffline && !config.isClockEarly();
+    return this.isCutOff && this.reserve !== null;
   }
 
-  /** A client waits until this kiosk's sales are reported. */
-  get awaitsReport(): boolean {
-    return this.waiting.length > 0;
+  /** How many tickets of each event in the reserve can be sold offline. */
+  get left(): OwnReserve['left'] {
+    const { reserve, ledger } = this;
+    return (reserve?.items ?? []).map(({ event }) => {
+      const { open, sellsOffline, salesEnd } = this.deps.tickets().inventory.get(event)!;
+      const isOnSale = open && sellsOffline && (salesEnd === null || this.time < salesEnd);
+      return { event, n: isOnSale ? ledger.unsold(reserve!, event).length : 0 };
+    });
   }
 
   /** Returns why the reserve can't serve this buy; null if it can, or if the kiosk is not offline. */
   findRefusal(command: BuyCommand): Refused | null {
-    const planned = this.offline ? this.plan(command) : null;
+    const planned = this.offline ? this.ledger.planSale(command, this.reserve!, this.time) : null;
     return planned !== null && 'ok' in planned ? planned : null;
+  }
+
+  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
+  owns(id: string): boolean {
+    const { tickets, config } = this.deps;
+    if (this.ledger.unreportedSale(id) !== null) return true;
+    const sale = tickets().sales.find(id);
+    // If this kiosk has sold the same request offline, the report of that sale will cancel this one.
+    const isReplaced = sale !== null && (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id;
+    return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
+  }
+
+  /** Adds to a client's command what depends on the ledger: whether this kiosk owns the sale, and a shift that was opened offline. */
+  complete(command: Command): Command {
+    const { ledger, deps } = this;
+    const tickets = deps.tickets();
+    const { incarnation } = deps.config.self;
+    if (tickets.commandsVersion < OFFLINE_VERSION || 'offline' in command) return command;
+    switch (command.op) {
+      case 'buy':
+        return this.withShift(ledger.mustResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
+      case 'void':
+        return this.withShift(command);
+      case 'print':
+        return this.asOwner(command, command.sale);
+      case 'cancel': {
+        const sale = tickets.sales.findByRequest(command.target);
+        return this.asOwner(command, sale === null ? String(tickets.applied) : saleId(sale));
+      }
+      default:
+        return command;
+    }
   }
 
   /** Sees a client's command. Returns true if the replica must not get it now. */
   intercepts(command: Command): boolean {
-    const isOwn =
-      this.ledger.length > 0 &&
-      (this.ledger.knownResult(command) !== null || this.unreportedIn(command) !== null || this.missedBy(command) !== null);
-    if (isOwn) this.waiting.push(command);
-    else if (command.op === 'buy' && !this.buys.has(command.requestId)) this.buys.set(command.requestId, command);
-    return isOwn;
+    if ('offline' in command) return false;
+    const since = this.deps.now();
+    const isHeld = this.ledger.length > 0 && this.concernsLedger(command);
+    if (isHeld) this.held.push({ command, since });
+    else if ((command.op === 'buy' || worksOffline(command)) && !this.proposed.has(command.requestId))
+      this.proposed.set(command.requestId, { command, since });
+    return isHeld;
   }
 
   /** No client waits for this request any more. */
   onWithdrawn(id: RequestId): void {
-    this.buys.delete(id);
-    this.waiting = this.waiting.filter(({ requestId }) => requestId !== id);
+    this.proposed.delete(id);
+    this.held = this.held.filter(({ command }) => command.requestId !== id);
   }
 
   /** The log has a final result for this request. */
   onResult(id: RequestId): void {
-    this.buys.delete(id);
+    this.proposed.delete(id);
   }
 
-  /** A snapshot may hold the result of any buy. */
+  /** A snapshot may hold the result of any request. */
   onInstalled(): void {
-    for (const [id, command] of this.buys) if (this.deps.tickets().knownResult(command) !== null) this.buys.delete(id);
+    for (const [id, { command }] of this.proposed) if (this.deps.tickets().knownResult(command) !== null) this.proposed.delete(id);
   }
 
   /** Runs after every step. */
   tick(): void {
     const { replica, config, now } = this.deps;
+    const { canPropose } = replica;
     this.ledAt ??= now();
-    if (this.ledger.length === 0) return;
-    if (replica.canPropose) {
+    if (canPropose) {
       this.ledAt = now();
       this.epoch = Math.abs(replica.clusterTime - config.clock()) > CLOCK_OFF_MS ? replica.clusterTime - now() : null;
     } else if (this.fences.isFenced && this.reserve !== null) {
       // Nobody would notice the loss of the fence's own file, but the ledger has a counter.
       this.writer.write({ t: 'closed', reserve: this.reserve.id });
     }
-    this.waiting = this.waiting.filter((command) => !this.handle(command));
-    if (this.leaderlessMs >= OFFLINE_MS && this.offline) for (const command of this.buys.values()) this.sell(command);
+    for (const waiting of this.held.splice(0)) if (!this.handle(waiting)) this.held.push(waiting);
+    if (canPropose) return;
+    for (const [id, waiting] of this.proposed) if (this.serveIfDue(waiting)) this.proposed.delete(id);
+  }
+
+  /** Whether no leader is reached or expected, and nothing forbids this kiosk to work offline. */
+  private get isCutOff(): boolean {
+    const { replica, config } = this.deps;
+    if (replica.canPropose || (replica.electing && this.leaderlessMs < ELECTION_MS)) return false;
+    return this.guard.maySellOffline && !config.isClockEarly();
   }
 
   private get leaderlessMs(): Millis {
     return this.ledAt === null ? 0 : this.deps.now() - this.ledAt;
   }
 
-  private plan(command: BuyCommand): ReserveSale | Refused {
+  /** The site's time in ms since 1970, as well as this kiosk knows it. */
+  private get time(): number {
     const { replica, tickets, now } = this.deps;
-    const time = this.epoch === null ? replica.clusterTime : Math.round(this.epoch + now());
-    return this.ledger.planSale(command, this.reserve!, Math.max(time, tickets().now));
+    return Math.max(tickets().now, this.epoch === null ? replica.clusterTime : Math.round(this.epoch + now()));
   }
 
-  /** A buy that can't be sold here goes on waiting for a leader. */
-  private sell(command: BuyCommand): void {
-    const { replica, tickets, now, tell } = this.deps;
-    const { requestId } = command;
-    const sale = this.plan(command);
-    if ('ok' in sale) return;
-    this.buys.delete(requestId);
-    const isBeingCancelled = replica.view(now()).pending.some((other) => cancelledBy(other) === requestId);
-    if (isBeingCancelled || this.inherited.has(requestId) || tickets().knownResult(command) !== null) return;
-    // Abandon the attempt through the log. If it has left this kiosk and is chosen after all, `settle` cancels it.
-    tell({ type: 'withdraw', requestId });
-    this.record(command, { t: 'sale', sale: this.recalls.isInFlight(requestId) ? { ...sale, gaveUp: true } : sale });
+  private concernsLedger(command: Command): boolean {
+    const { ledger } = this;
+    if (ledger.has(command.requestId) || (worksOffline(command) && ledger.decides(command))) return true;
+    return this.awaitsReport(command) || (command.op === 'cancel' && this.refuseCancel(command) !== null);
   }
 
-  /** @returns false if the command has to wait for the report */
-  private handle(command: Command): boolean {
-    const { ledger, writer, deps } = this;
-    const known = ledger.knownResult(command);
-    const made = this.unreportedIn(command);
-    const missed = this.missedBy(command);
-    if (known !== null) writer.respond(command, known);
-    else if (missed !== null)
-      writer.respond(command, { ok: false, op: 'cancel', reason: 'not_allowed', ...messageFields('sold_alone', missed) });
-    else if (made === null) deps.tell({ type: 'propose', command });
-    else if ((command.op === 'print' || command.op === 'confirm') && !ledger.isClosed(reserveOfSale(made.sale))) {
-      const page = ledger.planPrint(command, made);
-      if ('ok' in page) writer.respond(command, page);
-      else this.record(command, page);
-    } else return false;
+  /** Reports whether the log must not get a command until it has what the ledger knows. */
+  private awaitsReport(command: Command): boolean {
+    const { ledger } = this;
+    switch (command.op) {
+      case 'buy':
+        return ledger.unreportedOpening(command.clerk) !== null;
+      case 'cancel':
+        return ledger.unreportedSale(ledger.findByRequest(command.target)?.sale ?? '') !== null;
+      case 'void':
+      case 'payment':
+        return ledger.hasUnreportedCash;
+      case 'shift':
+        return command.action.kind !== 'open' && ledger.hasUnreportedCash;
+      default:
+        return false;
+    }
+  }
+
+  /** Serves a held command, or passes it on. Returns false if it has to wait. */
+  private handle(waiting: Waiting): boolean {
+    const { command, since } = waiting;
+    const known = this.ledger.knownResult(command) ?? (command.op === 'cancel' ? this.refuseCancel(command) : null);
+    if (known !== null) this.writer.respond(command, known);
+    else if (worksOffline(command) && this.ledger.decides(command)) this.execute(command);
+    else if (this.awaitsReport(command)) return command.op === 'buy' && this.serveIfDue({ command, since });
+    else this.deps.submit({ type: 'propose', command: this.complete(command) });
     return true;
   }
 
-  private record(command: Command, record: LedgerRecord): void {
-    this.writer.write(record);
-    this.writer.respond(command, this.ledger.knownResult(command)!);
+  /** Serves a command offline if it has waited long enough. Returns false if it goes on waiting for a leader. */
+  private serveIfDue({ command, since }: Waiting<BuyCommand | OfflineCommand>): boolean {
+    const { tickets, now } = this.deps;
+    if (Math.max(this.leaderlessMs, now() - since) < OFFLINE_MS || !this.isCutOff) return false;
+    // It may have been cancelled.
+    if (tickets().knownResult(command) !== null) return true;
+    if (command.op === 'buy') return this.sell(command);
+    if (!this.canExecute(command)) return false;
+    this.execute(command);
+    return true;
   }
 
-  /**
-   * Returns the offline sale that a cancel is aimed at but would miss in the log, because the sale can't be reported now or is logged
-   * under another request id. Returns null if there is none.
-   */
-  private missedBy(command: Command): string | null {
-    const made = command.op === 'cancel' ? this.ledger.findByRequest(command.target) : undefined;
-    if (made === undefined) return null;
-    const sale = this.deps.tickets().sales.reported(made);
-    return (sale === null ? !this.deps.replica.canPropose : sale.requestId !== made.requestId) ? made.sale : null;
+  private sell(command: BuyCommand): boolean {
+    const { requestId } = command;
+    const { reserve } = this;
+    if (reserve === null || this.inherited.has(requestId) || this.requests.isBeingCancelled(requestId)) return false;
+    const record = this.ledger.planSale(command, reserve, this.time);
+    if ('ok' in record) return false;
+    // If the attempt through the log has left this kiosk and is chosen after all, `settle` cancels it.
+    this.finish(command, this.recalls.isInFlight(requestId) ? { ...record, sale: { ...record.sale, gaveUp: true } } : record);
+    return true;
   }
 
-  /** The unreported sale that this command depends on; null for none. */
-  private unreportedIn(command: Command): ReserveSale | null {
-    const { ledger } = this;
-    switch (command.op) {
-      case 'print':
-      case 'confirm':
-        return ledger.unreportedSale(command.sale);
-      case 'cancel':
-        return ledger.unreportedSale(ledger.findByRequest(command.target)?.sale ?? '');
-      // These depend on the cash in the drawer.
-      case 'void':
-      case 'payment':
-      case 'shift':
-        return ledger.unreported()[0] ?? null;
-      default:
-        return null;
+  private canExecute(command: OfflineCommand): boolean {
+    const tickets = this.deps.tickets();
+    if (command.op === 'print' || command.op === 'confirm') return this.deps.rules.mayPrintOffline(this.owns(command.sale));
+    if (tickets.commandsVersion < OFFLINE_VERSION) return false;
+    // Without a reserve there is nothing to sell, and without the event a gate does not know its day.
+    return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
+  }
+
+  /** Lets the ledger decide a command. */
+  private execute(command: OfflineCommand): void {
+    const { ledger, deps } = this;
+    const sold = command.op === 'print' ? (ledger.unreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
+    if (command.op === 'print' && sold !== null && this.requests.isBeingCancelled(sold.requestId)) {
+      this.finish(command, refused('print', 'cancelled', messageFields('being_cancelled', command.sale)));
+      return;
     }
+    // Two scans of one ticket must not refuse each other, so one whose client still waits does not count. It is served next.
+    const isEarlier = ({ op, requestId }: Command) => requestId !== command.requestId && (op !== 'admit' || !this.proposed.has(requestId));
+    const isOpen = (other: Command) => !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().knownResult(other) === null;
+    const inFlight = deps.replica.view(deps.now()).pending.filter((other) => isEarlier(other) && isOpen(other));
+    const request = command.op === 'print' ? this.asOwner(command, command.sale) : command;
+    this.finish(command, ledger.plan(request, this.time, deps.rules.countsInFlight(inFlight)));
   }
+
+  /** Abandons the attempt through the log, and responds with a refusal, or with the result of a record once that is durable. */
+  private finish(command: Command, outcome: LedgerRecord | Refused): void {
+    this.deps.tell({ type: 'withdraw', requestId: command.requestId });
+    if (!('ok' in outcome)) this.writer.write(outcome);
+    this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.knownResult(command)!);
+  }
+
+  /** Returns a refusal if the ledger has a claim of the cancelled sale, or if the log would miss that sale. Otherwise it returns null. */
+  private refuseCancel({ target }: CancelCommand): Refused | null {
+    const { ledger, deps } = this;
+    const made = ledger.findByRequest(target);
+    const logged = made === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.reported(made);
+    // The sale can't be reported now, or is in the log under another request id.
+    if (made !== undefined && (logged === null ? !deps.replica.canPropose : logged.requestId !== target))
+      return refused('cancel', 'not_allowed', messageFields('sold_alone', made.sale));
+    const id = made?.sale ?? (logged === null ? '' : saleId(logged));
+    const marks = ledger.findMarks(id);
+    const isClaimed = marks !== null && (marks.receipts > 0 || marks.claims.some((claims) => claims > 0));
+    return deps.rules.mayCancel(isClaimed) ? null : refused('cancel', 'printed', messageFields('printed', id));
+  }
+
+  /** Adds this kiosk's incarnation to a command, unless the ledger may lack print claims of the sale. */
+  private asOwner<C extends Command>(command: C, sale: string): C {
+    const { config, rules } = this.deps;
+    return rules.actsAsOwner(this.ledger.isComplete(sale)) ? { ...command, incarnation: config.self.incarnation } : command;
+  }
+
+  /** A command that was made before its clerk's shift had a number gets that number now. */
+  private withShift<C extends Extract<Command, { op: 'buy' | 'void' }>>(command: C): C {
+    const shift = command.shift === undefined ? this.ledger.findOpenedShift(command.clerk) : null;
+    return shift === null ? command : { ...command, shift };
+  }
+}
+
+/** Reports whether a command other than a buy can be executed offline. */
+function worksOffline(command: Command): command is OfflineCommand {
+  const { op } = command;
+  return op === 'print' || op === 'confirm' || op === 'admit' || (op === 'shift' && command.action.kind === 'open');
 }

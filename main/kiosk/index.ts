@@ -32,7 +32,7 @@ import { Driver, type DriverListener, type KioskEffect } from './driver';
 import { engineConfig } from './engineConfig';
 import { FATAL_STATUS } from './failStop';
 import { openStore } from './openStore';
-import { HAND_OVER_MS, HAND_OVER_POLL_MS, HOUSEKEEPING_MS, RELOAD_MS, STOP_MS, STOP_PRINTING_MS } from './timing';
+import { HAND_OVER_MS, HOUSEKEEPING_MS, RELOAD_MS, RETURN_MS, STOP_MS, STOP_POLL_MS, STOP_PRINTING_MS } from './timing';
 
 export interface KioskOptions {
   readonly kiosk: KioskId;
@@ -178,6 +178,16 @@ class Kiosk implements DriverListener {
     this.driver.input({ type: 'slept' });
   }
 
+  /** Cuts all links with other kiosks, or restores them. This is for the demo. */
+  setUnplugged(isUnplugged: boolean): Promise<void> {
+    return this.links.setUnplugged(isUnplugged);
+  }
+
+  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
+  owns(sale: string): boolean {
+    return this.engine.escrow.owns(sale);
+  }
+
   /** Registers work to finish before the kiosk stops, such as printing, which needs the log. It gets at most `limitMs`. */
   beforeStop(work: (limitMs: number) => Promise<void>): void {
     this.finishWork = work;
@@ -240,6 +250,7 @@ class Kiosk implements DriverListener {
   onStep(): void {
     if (this.session.unsure && this.engine.online) this.session.learn();
     this.status.onStep();
+    this.links.onStep();
   }
 
   onFault(error: Error): void {
@@ -293,13 +304,17 @@ class Kiosk implements DriverListener {
     this.resolveStopped(0);
   }
 
-  /** Hands over the leadership, and then closes everything. */
+  /** Returns the reserve, hands over the leadership, and then closes everything. */
   private async close(): Promise<void> {
-    const { driver } = this;
-    const mustHandOver = () => !this.hasFailed && driver.view().role === 'leader' && driver.view().members.length > 1;
+    const { driver, engine } = this;
+    const waitWhile = async (isBusy: () => boolean, limitMs: number) => {
+      const deadline = performance.now() + limitMs;
+      while (!this.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
+    };
+    driver.input({ type: 'stopping' });
+    await waitWhile(() => engine.selling && !engine.escrow.hasReturnedAll, RETURN_MS);
     driver.input({ type: 'leave' });
-    const deadline = performance.now() + HAND_OVER_MS;
-    while (mustHandOver() && performance.now() < deadline) await sleep(HAND_OVER_POLL_MS);
+    await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_MS);
     clearInterval(this.housekeepingTimer);
     clearInterval(this.reloadTimer);
     driver.halt();

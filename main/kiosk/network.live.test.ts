@@ -84,6 +84,21 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   await sells(3, 'found', 5);
 });
 
+it('two members that swap addresses find each other through the third, and a missing link is a warning', async (context) => {
+  const machines = orSkip(context, await Hosts.open([1, 2, 3]));
+  context.onTestFinished(() => machines.close());
+  await site.placeOn(machines);
+  for (const kiosk of [1, 2, 3]) await machines.drop(kiosk, 'INPUT -p udp');
+  await site.startSelling();
+  await site.endAll([2, 3]);
+  site.wrapper = (kiosk) => machines.on(5 - kiosk);
+  const repair = await machines.drop(2, `INPUT -s ${machines.address(3)}`);
+  await site.startAll([2, 3]);
+  await site.expectStatus(2, { warnings: [expect.stringMatching(/^kiosk 3 is running, but has no link/)] });
+  await repair();
+  await site.expectStatus(2, { connected: [1, 3], warnings: [] });
+});
+
 it('the members find a kiosk that was away while the members changed', async () => {
   await site.startAll([1, 2, 3]);
   await sells(1, 'first', 1);

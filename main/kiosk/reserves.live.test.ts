@@ -85,6 +85,28 @@ describe('a reserve', () => {
     expect((await site.status(1)).warnings).toEqual([]);
   });
 
+  it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {
+    const later = [await site.buy(3), await site.buy(3)] as BuyResponse[];
+    await othersGoOn();
+    const file = path.join(site.data(3), 'ledger.db');
+    const bytes = await readFile(file);
+    // Damages the first record, and the newline after the second sale.
+    for (const at of [40, bytes.lastIndexOf('\n', bytes.length - 2), bytes.indexOf(`"${later[0]!.sale}"`)]) bytes[at]! ^= 1;
+    await writeFile(file, bytes);
+    expect(await site.text(1, `import ${file}`)).toMatch(
+      `2 new sales were imported from its intact records, but record 1, 3 can't be read, and sale ${later[0]!.sale} is missing`,
+    );
+    expect(await site.event(1)).toMatchObject({ sold: 3 });
+  });
+
+  it('is returned by an orderly stop', async () => {
+    await start(1, 2);
+    await site.expectStatus(3, { notSelling: null });
+    await site.end(3, 'SIGTERM');
+    expect(await site.sellsAt(1, 'first-half', 99)).toHaveLength(99);
+    expect(await site.sellsAt(1, 'second-half', 99)).toHaveLength(99);
+  });
+
   it('is all that a kiosk loses with its counter, and is replaced after a write-off', async () => {
     await site.end(3);
     const { incarnation } = JSON.parse(await readFile(path.join(site.data(3), 'journal.exists'), 'utf8'));

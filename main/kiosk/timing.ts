@@ -9,10 +9,12 @@ export const KEPT_SLOTS = 512;
 export const BATCHES_IN_FLIGHT = 2;
 /** A data folder that is not open after this time is reported. With a million sales it takes two seconds. */
 export const OPENING_MS = 10_000;
+/** `stop` waits at most this long for the return of the reserve. */
+export const RETURN_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
-/** How often `stop` checks whether the hand-over has happened. */
-export const HAND_OVER_POLL_MS = 20;
+/** How often `stop` checks whether either has happened. */
+export const STOP_POLL_MS = 20;
 /** Before the hand-over, `stop` waits at most this long for pages that are being printed. */
 export const STOP_PRINTING_MS = 4_000;
 /** This long after `stop`, the kiosk exits without waiting for anything else. */

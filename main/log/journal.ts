@@ -1,5 +1,5 @@
-import type { LedgerRecord } from '../../shared/domain/reserves';
 import * as paxos from '../paxos';
+import type { LedgerRecord } from './ledger';
 import { SHOP_SCHEMAS, type Shop } from './values';
 
 export const journalRecordSchema = paxos.createRecordSchema(SHOP_SCHEMAS);

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { PRINTER_STATES } from '../../shared/api/printing';
 import { ballotSchema, incarnationSchema, kioskIdSchema, slotSchema } from '../../shared/ballot';
-import { PAGE_BYTES } from '../../shared/constants';
+import { KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { createMessageSchema } from '../paxos';
 import { SHOP_SCHEMAS } from './values';
 
 const HISTORY_ENTRIES_MAX = 1_024;
 
-/** All messages between kiosks: those of Paxos, and three that share its links. The certificate of the link identifies the sender. */
+/** All messages between kiosks: those of Paxos, and four that share its links. The certificate of the link identifies the sender. */
 export const messageSchema = z.discriminatedUnion('t', [
   ...createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES).options,
   /** Asks for applied entries that end with a slot, about this many bytes. The archive answers, not the replica. */
@@ -21,6 +21,13 @@ export const messageSchema = z.discriminatedUnion('t', [
   }),
   /** The sender's printer and its state, for the screens. No part of the consensus. */
   z.object({ t: z.literal('printer'), label: z.string().max(200).nullable(), state: z.enum(PRINTER_STATES) }),
+  /** Where the sender has found the kiosks that it is linked with. It helps two of them that can't find each other. */
+  z.object({
+    t: z.literal('addresses'),
+    addresses: z
+      .array(z.object({ kiosk: kioskIdSchema, host: z.string().min(1).max(253), port: z.int().min(1).max(65_535) }))
+      .max(2 * KIOSK_ID_MAX),
+  }),
 ]);
 export type Message = z.infer<typeof messageSchema>;
 

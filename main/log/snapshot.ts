@@ -14,6 +14,7 @@ export type Snapshot = paxos.Snapshot<Shop>;
 export type SnapshotPart = paxos.SnapshotPart<Shop>;
 
 const rowSchema = z.int().min(0);
+const rangesSchema = z.array(z.tuple([z.int().min(1), z.int().min(1)]).readonly()).readonly();
 const sumsSchema = z.strictObject({ sales: z.int(), tickets: z.int(), cents: z.int() });
 const byPaymentSchema = z.strictObject({ cash: sumsSchema, card: sumsSchema, free: sumsSchema });
 /** An open shift. */
@@ -45,15 +46,17 @@ const poolSchema = z.strictObject({
   /** `ended` if sales have ended automatically, and `reopened` if a manager has opened them again since. */
   past: z.enum(['ended', 'reopened']).optional(),
   cancelled: z.literal(true).optional(),
-  free: z.array(z.tuple([z.int().min(1), z.int().min(1)]).readonly()),
+  free: rangesSchema,
   taken: z.array(z.int().min(0)),
   inside: countSchema,
   heldBack: countSchema,
   downward: z.literal(true).optional(),
   holds: z.array(holdSchema).readonly().optional(),
   lent: countSchema,
-  /** How many tickets were left when the reserves were recalled, and the log's time then. */
-  recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0) }).optional(),
+  /** How many tickets were left when the reserves were recalled, the log's time then, and how long the recall lasts. */
+  recalled: z.strictObject({ left: z.int().min(0), at: z.int().min(0), ms: z.int().min(1).optional() }).optional(),
+  /** The numbers that a lower capacity has removed. */
+  gaps: rangesSchema.optional(),
   soldTwice: z.array(z.int().min(1)).optional(),
 });
 export type PoolState = z.infer<typeof poolSchema>;

@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
+import { COMMANDS_VERSION, OFFLINE_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import type { KioskSpec, SiteFile } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type Engine, isOtherLog } from '../engine';
@@ -17,7 +17,7 @@ import type { ViewFeed } from '../status/viewFeed';
 import { APP_VERSION } from '../version';
 import { Addresses, listenHost } from './addresses';
 import type { Discovery } from './discovery';
-import { type LinkRefusal, Mesh, type MeshOptions } from './index';
+import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
 
 /** The search of the local network starts this much later, because other things are more urgent. */
 const NEARBY_AFTER_MS = 500;
@@ -47,7 +47,12 @@ export class Links {
   private readonly joining = new Set<KioskId>();
   /** When formerly linked kiosks were last heard, by the monotonic clock. */
   private readonly heardAt = new Map<KioskId, number>();
+  /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
+  private readonly found = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   private isDouble = false;
+  /** The demo has unplugged this kiosk. Changes wait for each other, because the port must be free before it is opened again. */
+  isUnplugged = false;
+  private plugging: Promise<void> = Promise.resolve();
 
   constructor(private readonly deps: LinksDeps) {
     const { self, files, history, driver, feed, log } = deps;
@@ -64,6 +69,31 @@ export class Links {
 
   /** Listens and dials the other kiosks; a little later also searches the local network. @throws MeshError if it can never listen */
   async open(): Promise<void> {
+    await this.startMesh();
+    if (this.closing === null) this.finder = setTimeout(() => void this.findNearby(), NEARBY_AFTER_MS);
+  }
+
+  /** Closes all links and the port, as if the cable were pulled, or opens them again. This is for the demo. */
+  setUnplugged(isUnplugged: boolean): Promise<void> {
+    if (isUnplugged === this.isUnplugged) return this.plugging;
+    this.isUnplugged = isUnplugged;
+    this.deps.feed.changedUrgently();
+    this.plugging = this.plugging.then(async () => {
+      if (this.closing !== null) return;
+      if (!isUnplugged) return this.startMesh();
+      const closed = this.mesh?.close();
+      for (const kiosk of this.found.keys()) this.disconnected(kiosk);
+      await closed;
+    });
+    return this.plugging;
+  }
+
+  /** The engine has made a step. */
+  onStep(): void {
+    this.mesh?.checkSilence((kiosk) => this.deps.engine.isSilent(kiosk));
+  }
+
+  private async startMesh(): Promise<void> {
     const { self, files, engine, driver, feed, log } = this.deps;
     const host = listenHost(files.site, self);
     this.mesh = await Mesh.start({
@@ -85,11 +115,12 @@ export class Links {
       listen: { port: self.port, ...(host === undefined ? {} : { host }) },
       tls: files.credentials.bundle,
       peers: this.addresses.peers(),
-      onConnected: (hello) => this.connected(hello),
+      onConnected: (hello, address) => this.connected(hello, address),
       onDisconnected: (kiosk) => this.disconnected(kiosk),
       onMessage: (from, message) => {
         // A forwarded addition has the address of the new kiosk, and the leader has to reach it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
+        if (message.t === 'addresses') return this.dial(message.addresses.filter((one) => this.addresses.fromNetwork(one)).length > 0);
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
         driver.input({ type: 'message', from, message });
       },
@@ -98,7 +129,6 @@ export class Links {
     });
     // If the kiosk failed meanwhile, it stays up without links.
     if (this.closing !== null) await this.mesh.close();
-    else this.finder = setTimeout(() => void this.findNearby(), NEARBY_AFTER_MS);
   }
 
   /** The port that it listens on. */
@@ -209,7 +239,7 @@ export class Links {
     if (changed) this.mesh?.setPeers(this.addresses.peers());
   }
 
-  private connected(hello: Hello): void {
+  private connected(hello: Hello, address: string): void {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
     this.isDouble = false;
@@ -218,12 +248,24 @@ export class Links {
     const remembers = hello.remembers.find((of) => of.kiosk === self.id && of.incarnation === incarnation) ?? null;
     driver.input({ type: 'connected', peer: { ...hello, remembers } });
     this.printers.connected(hello.kiosk);
+    this.found.set(hello.kiosk, { hello, address });
+    this.shareAddresses();
+  }
+
+  /** Tells each linked kiosk where the others are. Two that have both moved would otherwise never find each other. */
+  private shareAddresses(): void {
+    const found = [...this.found.values()];
+    const addresses = found.flatMap(({ hello: { kiosk, host, port }, address }): PeerAddress[] =>
+      [...new Set([host, address])].map((one) => ({ kiosk, host: one, port })),
+    );
+    for (const { hello } of found) if (hello.supports >= OFFLINE_VERSION) this.send(hello.kiosk, { t: 'addresses', addresses });
   }
 
   private disconnected(kiosk: KioskId): void {
     const now = performance.now();
     const peer = this.deps.engine.view(now).peers.find((other) => other.kiosk === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
+    this.found.delete(kiosk);
     this.printers.disconnected(kiosk);
     this.deps.driver.input({ type: 'disconnected', kiosk });
   }

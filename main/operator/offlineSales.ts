@@ -25,7 +25,8 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
-      for (const sale of new Ledger(() => emptyLog, records).unreported()) sales.set(`${sale.sale} ${sale.secret}`, sale);
+      const ledger = new Ledger(() => emptyLog, records);
+      for (const sale of ledger.unreported()) sales.set(`${sale.sale} ${sale.secret}`, ledger.standalone(sale));
     }
   } catch (error) {
     return refused(`the offline sales in ${data} can't be read: ${(error as Error).message}`);

@@ -24,7 +24,7 @@ export class Claims {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly deps: Pick<QueueDeps, 'sale' | 'isOffline' | 'execute'>,
+    private readonly deps: Pick<QueueDeps, 'owns' | 'isOffline' | 'execute'>,
   ) {}
 
   /** True while a claim has no response. No new claim is made meanwhile, unless the open one is waiting for the network. */

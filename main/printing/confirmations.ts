@@ -21,7 +21,7 @@ export class Confirmations {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly deps: Pick<QueueDeps, 'sale' | 'isOffline' | 'execute' | 'log'>,
+    private readonly deps: Pick<QueueDeps, 'sale' | 'owns' | 'isOffline' | 'execute' | 'log'>,
   ) {
     for (const { id } of jobs.in('done')) this.since.set(id, 0);
   }

@@ -16,8 +16,10 @@ export interface QueueDeps {
   readonly sale: (id: string) => SaleView | null;
   /** Whether the sale's request is being cancelled at this kiosk. Then its tickets are never claimed. */
   readonly isBeingCancelled: (requestId: string) => boolean;
-  /** Whether the kiosk sells from its reserve. */
+  /** Whether the kiosk reaches no leader. */
   readonly isOffline: () => boolean;
+  /** Whether this kiosk owns a sale, so that it can claim its tickets offline. */
+  readonly owns: (sale: string) => boolean;
   /** Sends claims and confirmations to the log. */
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /** Makes the document that the printer takes: for CUPS and the folder, a PDF. @throws Error with a message for the clerk */
@@ -28,11 +30,11 @@ export interface QueueDeps {
 }
 
 /**
- * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales in its ledger. It does
+ * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it owns. It does
  * not try the others, because each attempt would delay the next customer's tickets.
  */
-export function needsNetwork(deps: Pick<QueueDeps, 'sale' | 'isOffline'>, sale: string): boolean {
-  return deps.isOffline() && deps.sale(sale)?.unreported !== true;
+export function needsNetwork(deps: Pick<QueueDeps, 'owns' | 'isOffline'>, sale: string): boolean {
+  return deps.isOffline() && !deps.owns(sale);
 }
 
 export interface PrintOrder {

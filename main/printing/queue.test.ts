@@ -152,6 +152,7 @@ it('a long queue looks up a few sales in each round, and all of them in turn', a
       return null;
     },
     isOffline: () => false,
+    owns: () => false,
     isBeingCancelled: () => false,
     execute: vi.fn(),
     render: vi.fn(),
@@ -173,6 +174,7 @@ it.each([false, true])('an order costs the same work, however many jobs are wait
       spooler: { printers, find: async () => null },
       sale: () => ++reads && sale,
       isOffline: () => offline,
+      owns: () => false,
       log: expect.unreachable,
     } as never);
     const add = (id: string) => queue.add({ sale: { ...sale, sale: id }, clerk: 'ann', printer: 'front', paper: 'ticket' });
@@ -211,6 +213,7 @@ async function openQueue(deps: Pick<QueueDeps, 'spooler' | 'render'> & Partial<Q
     ticketFolder: path.join(folder, 'tickets'),
     sale: (id) => (id === log.sale.sale ? log.sale : null),
     isOffline: () => false,
+    owns: () => false,
     isBeingCancelled: () => false,
     execute: log.execute,
     log: () => undefined,
@@ -245,6 +248,7 @@ describe('the print queue of a kiosk that is cut off', () => {
       spooler: { follows: false, printers: async () => [], submit: vi.fn(), find: vi.fn(), cancel: vi.fn() },
       sale: (id) => holder(id).sale,
       isOffline: () => offline,
+      owns: (sale) => holder(sale) === ledger,
       execute: (request) => {
         offline ||= request.op === cutAt;
         if (offline && holder(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');

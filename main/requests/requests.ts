@@ -93,7 +93,7 @@ export class Requests implements KioskService {
   openCommand(id: string): Command | null {
     const { engine } = this.deps;
     const command = this.actions.openCommand(id) ?? engine.pending(id);
-    if (command === null || engine.wasSoldOffline(id)) return null;
+    if (command === null || engine.wasServedOffline(id)) return null;
     const sale = engine.tickets.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;
   }
@@ -227,7 +227,7 @@ export class Requests implements KioskService {
     const refusal = await this.submitter.checkReady('buy', requestId);
     if (refusal !== null) return refusal;
     // The earlier process may have sold it through the log, so it must not be sold from the reserve before this kiosk has caught up.
-    if (restored && !engine.wasSoldOffline(requestId) && !(await driver.confirm()))
+    if (restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
       return refusing('buy', requestId)('timeout', messageFields('unknown_yet', requestId));
     return this.submitBuy(command);
   }

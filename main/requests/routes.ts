@@ -32,7 +32,7 @@ export interface Desktop {
 }
 
 export interface RouteDeps {
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'reports' | 'actions'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'setUnplugged' | 'reports' | 'actions'>;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
@@ -230,6 +230,10 @@ export function runningRoutes({ kiosk, exportFolder, queue, openSales, desktop, 
       return [...unprinted, ...elsewhere].flatMap(({ sale }) => service.sale(sale) ?? []);
     }),
 
+    /** In the demo, cuts this kiosk's links or restores them. */
+    setCable: route(['kiosks'], z.enum(['in', 'out']), async (cable) => {
+      if (mode === 'demo') await kiosk.setUnplugged(cable === 'out');
+    }),
     /** In the demo, opens the window of another kiosk: scripts/start.mjs reads this line. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') process.stdout.write(`start ${id}\n`);

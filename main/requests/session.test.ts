@@ -46,7 +46,7 @@ async function make(demo = false) {
   const session = new ClerkSession({
     kiosk: 1,
     demo,
-    engine: { tickets },
+    engine: { tickets, findOpenShift: (clerk) => tickets.shifts.findOpen(1, clerk) },
     requests: { handle: (request) => execute({ request }), openCommand: (id) => (OPEN[id] as Command | undefined) ?? null },
     driver: {
       confirm: async () => {

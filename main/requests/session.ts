@@ -24,7 +24,7 @@ export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   /** This is a demo site. */
   readonly demo: boolean;
-  readonly engine: Pick<Engine, 'tickets'>;
+  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
   readonly driver: Pick<Driver, 'confirm' | 'now'>;
   readonly feed: Pick<ViewFeed, 'changedUrgently'>;
   readonly requests: Pick<KioskService, 'handle'> & {
@@ -179,7 +179,7 @@ export class ClerkSession {
   }
 
   private findShift(clerk: string): ShiftView | null {
-    return this.deps.engine.tickets.shifts.findOpen(this.deps.kiosk, clerk);
+    return this.deps.engine.findOpenShift(clerk);
   }
 
   /** A refusal if the request moves cash and this clerk has no open drawer here. */

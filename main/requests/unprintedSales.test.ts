@@ -1,12 +1,13 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Command } from '../../shared/commands';
 import { UNPRINTED_LISTED_MAX } from '../../shared/constants';
-import { Tickets } from '../tickets';
+import { Ledger, Tickets } from '../tickets';
 import { batch, bootstrap, buy, event } from '../tickets/fixtures';
 import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
-  const engine = { tickets: new Tickets() };
+  const ledger: Ledger = new Ledger(() => engine.tickets, []);
+  const engine = { tickets: new Tickets(), escrow: { ledger } };
   engine.tickets.apply(1, bootstrap(event('match', 100_000), event('gala', 10)));
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */

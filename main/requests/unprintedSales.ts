@@ -17,7 +17,7 @@ export class UnprintedSales {
   private indexed: Tickets | null = null;
   private nextRow = 0;
 
-  constructor(private readonly engine: Pick<Engine, 'tickets'>) {}
+  constructor(private readonly engine: Pick<Engine, 'tickets'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
 
   /** Returns the newest unprinted sales of each kiosk, newest first. It reads only these, and the sales made since the last call. */
   list(): readonly SaleRef[] {
@@ -33,7 +33,7 @@ export class UnprintedSales {
     const found = [];
     while (rows.length > 0 && found.length < UNPRINTED_LISTED_MAX) {
       const sale = this.engine.tickets.sales.at(rows.pop()!);
-      if (needsPrinting(sale)) found.push(sale);
+      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findMarks(saleId(sale)) })) found.push(sale);
     }
     rows.push(...found.map(({ row }) => row).reverse());
     return found;

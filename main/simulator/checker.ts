@@ -217,7 +217,9 @@ export class Checker {
   }
 
   /** A client makes an attempt. */
-  onRequest({ requestId }: Command): void {
+  onRequest(command: Command): void {
+    const { requestId } = command;
+    this.reserves.onRequest(command);
     this.attempts.set(requestId, (this.attempts.get(requestId) ?? 0) + 1);
   }
 
@@ -225,8 +227,8 @@ export class Checker {
   onResponse(kiosk: SimulatedKiosk, command: Command, outcome: Outcome): void {
     const { requestId } = command;
     if (outcome.kind === 'applied') {
-      if (outcome.fromLedger) this.reserves.onLedgerResult(kiosk, command, outcome.result);
-      else this.checkResult(command, outcome.result);
+      this.reserves.onResult(kiosk, command, outcome.result, outcome.fromLedger === true);
+      if (!outcome.fromLedger) this.checkResult(command, outcome.result);
     } else if (outcome.kind !== 'timeout') {
       this.attempts.set(requestId, this.attempts.get(requestId)! - 1);
       if (this.executed.has(requestId)) this.checkNotRefused(requestId);

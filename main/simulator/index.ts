@@ -34,6 +34,7 @@ function simulate(options: Options): number {
   let slots = 0;
   let soldOffline = 0;
   let recalls = 0;
+  let servedOffline = 0;
   let done = 0;
   for (; done < runs && performance.now() < deadline; done += 1) {
     const seed = first + done;
@@ -48,6 +49,7 @@ function simulate(options: Options): number {
       steps += result.steps;
       soldOffline += result.soldOffline;
       recalls += result.recalls;
+      servedOffline += result.servedOffline;
       slots += result.slots;
       for (const [point, { crashed }] of result.crashPoints) points.set(point, (points.get(point) ?? 0) + crashed);
       for (const [type, count] of result.messages) messages.set(type, (messages.get(type) ?? 0) + count);
@@ -60,7 +62,8 @@ function simulate(options: Options): number {
     }
   }
   process.stdout.write(`${done} runs from seed ${first}, ${steps} steps, ${slots} slots chosen, no rule broken\n`);
-  if (reserves) process.stdout.write(`${soldOffline} sales from reserves, ${recalls} recalls\n`);
+  if (reserves)
+    process.stdout.write(`${soldOffline} sales from reserves, ${servedOffline} other requests served offline, ${recalls} recalls\n`);
   process.stdout.write(
     `messages: ${[...messages]
       .sort(([a], [b]) => a.localeCompare(b))

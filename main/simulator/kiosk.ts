@@ -1,10 +1,10 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 import type { FencesByKind } from '../../shared/domain/fences';
-import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type EngineRules, type Event, type Outcome, type Stop } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
+import { type FoundLedger, type LedgerFault, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../log/ledger';
 import type { Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import type { Member } from '../log/values';

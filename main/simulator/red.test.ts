@@ -4,7 +4,7 @@ import type { EngineRules } from '../engine';
 import type { JournalRecord } from '../log/journal';
 import { BOOTSTRAPPED, FIRST_LOG, sendInvalidVotes, snapshotPage, TestReplica } from '../paxos/cluster.fixtures';
 import { ballot, batch } from '../paxos/fixtures';
-import { numbersIn, type Tickets } from '../tickets';
+import type { Tickets } from '../tickets';
 import { type RunOptions, randomRun } from './run';
 import { sellDuringDispute } from './scenarios/dispute';
 import { loseCounter } from './scenarios/lostCounter';
@@ -264,7 +264,7 @@ const RESERVE_REDS: readonly Red[] = [
   { name: 'answers before the sale is durable', rules: { mayAnswer: () => true }, caughtBy: /ledger first/ },
   {
     name: 'deletes its ledger once the settle is answered',
-    firstSeed: 5,
+    firstSeed: 10,
     variant: {
       restoredLedger: (records, { reserves }) => {
         const settled = records.findLastIndex((record) => record.t === 'closed' && reserves.get(record.reserve) === undefined);
@@ -276,14 +276,14 @@ const RESERVE_REDS: readonly Red[] = [
   },
   {
     name: 'ignores the counter of its ledger',
-    firstSeed: 6,
+    firstSeed: 7,
     variant: { trustsLedger: ({ original }) => original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
   },
   {
     name: 'sells from a copied folder',
-    firstSeed: 47,
+    firstSeed: 54,
     variant: { trustsLedger: ({ original }) => !original },
     faults: { wipeRate: 0.01 },
     caughtBy: /no ticket twice|two originals/,
@@ -332,27 +332,47 @@ const RESERVE_REDS: readonly Red[] = [
     caughtBy: /recall:/,
   },
   {
-    name: 'renews its reserve whenever another kiosk has changed its shares',
+    name: 'computes its share from what the other kiosks have left',
     variant: {
-      corrupt: ({ reserves }) => {
-        const { mustReturn } = reserves;
-        reserves.mustReturn = (held, now) =>
-          mustReturn.call(reserves, held, now) ||
-          [...reserves.shares(held.kiosk, now, held)].some(([event, share]) => numbersIn(held, event).length !== share);
+      corrupt: ({ reserves, inventory }) => {
+        const { fairShares } = reserves;
+        const isOdd = (event: string) => inventory.get(event)!.available % 2 === 1;
+        reserves.fairShares = (...given) => new Map([...fairShares.apply(reserves, given)].filter(([event]) => isOdd(event)));
       },
     },
     caughtBy: /idle:/,
   },
   {
     name: 'forgets its print claims on restart',
-    firstSeed: 5,
-    variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'page') },
+    variant: { restoredLedger: (records) => records.filter(({ t }) => t !== 'command') },
     faults: { otherRequestChance: 1, crashRate: 1 },
     caughtBy: /two originals/,
   },
   {
-    name: 'forgets who was admitted before the report',
+    name: 'prints the sales of other kiosks offline',
+    rules: { mayPrintOffline: () => true },
+    caughtBy: /two originals|printed stays sold/,
+  },
+  {
+    name: 'lets any kiosk print originals and cancel',
+    variant: { corrupt: (tickets) => Object.assign(tickets, { findOwner: () => null }) },
+    caughtBy: /model: (print|cancel)/,
+  },
+  {
+    name: 'forgets its scans on restart',
     firstSeed: 7,
+    variant: { restoredLedger: (records) => records.filter((record) => record.t !== 'command' || record.command.op !== 'admit') },
+    faults: { crashRate: 1 },
+    caughtBy: /once per gate/,
+  },
+  {
+    name: 'lists no conflicts between gates',
+    variant: { corrupt: ({ reserves }) => Object.assign(reserves.alarms, { push: () => 0 }) },
+    caughtBy: /conflicts listed/,
+  },
+  {
+    name: 'forgets who was admitted before the report',
+    firstSeed: 37,
     variant: { corrupt: ({ admissions }) => Object.assign(admissions, { move: () => {} }) },
     faults: { otherRequestChance: 1 },
     caughtBy: USED_TWICE,
@@ -408,6 +428,10 @@ describe('red variants', () => {
   it('frees the numbers of a lost reserve: caught by the scenario', () => {
     loseCounter(1, 'old');
     expect(() => loseCounter(1, 'old', { rules: { mayEndLost: () => true } })).toThrow(/is freed, but was sold/);
+  });
+
+  it('prints originals from a ledger that may lack claims: caught by the scenario', () => {
+    expect(() => loseCounter(1, 'old', { rules: { actsAsOwner: () => true } })).toThrow(/two originals/);
   });
 
   it('has a split-brain guard that ignores a dispute: caught by the scenario', () => {

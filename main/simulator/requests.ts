@@ -126,7 +126,7 @@ function randomManagerAction(random: Random, now: number): CommandContents {
 /** Picks a recent shift, which may have been closed since. */
 function pickShift(random: Random, asked: readonly ClientRequest[]): number | undefined {
   return pickRecent(random, asked, ({ result }) =>
-    result?.ok && result.op === 'shift' && result.closed === undefined ? result.shift : undefined,
+    result?.ok && result.op === 'shift' && result.closed === undefined && !result.offline ? result.shift : undefined,
   );
 }
 

@@ -1,6 +1,7 @@
 import type { Command } from '../../shared/commands';
 import type { BuyResult } from '../../shared/commands/buy';
 import type { LendCommand, LendResult } from '../../shared/commands/lend';
+import type { PrintCommand, PrintResult } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import type { Report } from '../../shared/commands/settle';
 import type { Numbers, ReserveSale } from '../../shared/domain/reserves';
@@ -31,31 +32,49 @@ export class ReserveChecker {
   /** Tickets in customers' hands whose sale is not reported, with that sale. */
   private readonly unreported = new Map<string, string>();
   private readonly newest = new Map<number, string>();
-  /** The originals that ledgers have allowed, as "sale event number"; and the requests that ledgers have answered. */
-  private readonly originals = new Set<string>();
-  private readonly pages = new Set<string>();
-  /** Sales of which a client said that no paper came out. They may have a second original. */
-  readonly missing = new Set<string>();
+  /** The request that got each original, by "sale event number", and the sales of which a client got a page. */
+  private readonly originals = new Map<string, string>();
+  private readonly printed = new Set<string>();
+  /** The request with which each gate has admitted a ticket, by "incarnation sale event number". */
+  private readonly admitted = new Map<string, string>();
+  /** Sales for which a client has asked to release a claim, or to undo or end an admission. These may happen a second time. */
+  private readonly repeatable = new Set<string>();
+  /** How many print claims and scans ledgers have served. */
+  servedOffline = 0;
 
   constructor(private readonly model: Model) {}
 
-  onLedgerResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult): void {
+  onRequest(command: Command): void {
+    if (command.op === 'confirm' && command.missing !== undefined) this.repeatable.add(`print ${command.sale}`);
+    if (command.op === 'admit' && command.action !== 'in') this.repeatable.add(`admit ${command.sale}`);
+  }
+
+  /** A client gets a result, from the log or from a ledger. */
+  onResult(kiosk: SimulatedKiosk, command: Command, result: CommandResult, fromLedger: boolean): void {
     if (!result.ok) return;
     const { requestId } = command;
-    const isDurable = kiosk.recorded.some((record) =>
-      record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'page' && record.requestId === requestId,
-    );
-    demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
-    if (result.op === 'buy') this.soldOffline(kiosk, requestId, result);
-    else if (!this.pages.has(requestId)) this.printedOffline(command, result);
-    this.pages.add(requestId);
+    if (fromLedger) {
+      const isDurable = kiosk.recorded.some((record) =>
+        record.t === 'sale' ? record.sale.requestId === requestId : record.t === 'command' && record.command.offline === requestId,
+      );
+      demand(isDurable, 'ledger first', `kiosk ${kiosk.id} answers ${requestId} before it is durable and counted`);
+      if (result.op === 'buy') this.soldOffline(kiosk, requestId, result);
+      else this.servedOffline += 1;
+    }
+    if (command.op === 'print' && result.op === 'print' && !this.repeatable.has(`print ${command.sale}`)) this.onPrinted(command, result);
+    if (command.op !== 'admit' || this.repeatable.has(`admit ${command.sale}`)) return;
+    const ticket = `${kiosk.member.incarnation} ${command.sale} ${command.event} ${command.number}`;
+    // A request that was first made at another gate is answered by the log, after this gate may have admitted the ticket offline.
+    const first = fromLedger ? (this.admitted.get(ticket) ?? requestId) : requestId;
+    demand(first === requestId, 'once per gate', `kiosk ${kiosk.id} admits ticket ${ticket} for ${first} and ${requestId}`);
+    if (!this.admitted.has(ticket)) this.admitted.set(ticket, requestId);
   }
 
   onSend(kiosk: SimulatedKiosk, message: Message): void {
     const commands =
       message.t === 'forward' ? message.commands : message.t === 'accept' ? message.entries.flatMap(({ value }) => commandsIn(value)) : [];
     for (const command of commands) {
-      if (command.op !== 'settle' || command.incarnation !== kiosk.member.incarnation) continue;
+      if (command.op !== 'settle' || !command.last || command.incarnation !== kiosk.member.incarnation) continue;
       const isClosed = kiosk.recorded.some(
         (record) => record.t === 'lost' || (record.t === 'closed' && record.reserve === command.reserve),
       );
@@ -71,16 +90,21 @@ export class ReserveChecker {
     }
     if (command.op === 'lend' && result.op === 'lend') this.lend(command, result);
     if (command.op === 'settle' && result.op === 'settle') this.report(command.sales, result);
-    if (command.op === 'import' && result.op === 'import') {
-      const { marks } = command.sale;
-      // Imported tickets count as printed.
-      this.report([{ ...command.sale, marks: { ...marks, claims: marks.claims.map((n) => n || 1) } }], result);
-    }
+    if (command.op === 'import' && result.op === 'import') this.report([command.sale], result);
+    if (result.op === 'cancel') this.onCancelled(result.sale);
+    if (result.op === 'settle' || result.op === 'import')
+      for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
     if (result.op === 'settle' || result.op === 'write-off') this.free(result.freed);
   }
 
-  /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. */
-  checkPools({ inventory }: Tickets): void {
+  /** Free, lent, sold and held-back numbers are disjoint, and add up to the capacity. Each conflict between gates has its alarm. */
+  checkPools({ inventory, reserves }: Tickets): void {
+    const listed = reserves.alarms.filter(({ note }) => 'scan' in note).length;
+    demand(
+      listed === this.model.conflicts.length,
+      'conflicts listed',
+      `${listed} of ${this.model.conflicts.length} conflicts at gates are listed`,
+    );
     if (this.newest.size === 0) return;
     for (const pool of inventory.pools) {
       const { spec, free, lent = 0, heldBack = 0 } = pool.state();
@@ -111,14 +135,20 @@ export class ReserveChecker {
     }
   }
 
-  private printedOffline(command: Command, result: CommandResult): void {
-    if (command.op !== 'print') return;
-    for (const [index, { event, number }] of command.tickets.entries()) {
-      const page = `${command.sale} ${event} ${number}`;
-      if (!('copies' in result) || result.copies[index] !== 0 || this.missing.has(command.sale)) continue;
-      demand(!this.originals.has(page), 'two originals', `ticket ${page} is printed as the original twice`);
-      this.originals.add(page);
+  private onPrinted({ requestId, sale, tickets }: PrintCommand, { copies }: PrintResult): void {
+    this.printed.add(sale);
+    if (this.model.sales.get(sale)?.status === 'cancelled') this.onCancelled(sale);
+    for (const { event, number } of tickets.filter((_, index) => copies[index] === 0)) {
+      const page = `${sale} ${event} ${number}`;
+      const first = this.originals.get(page) ?? requestId;
+      demand(first === requestId, 'two originals', `ticket ${page} is printed as the original for ${first} and ${requestId}`);
+      this.originals.set(page, requestId);
     }
+  }
+
+  private onCancelled(sale: string | null): void {
+    const isPrinted = sale !== null && this.printed.has(sale) && !this.repeatable.has(`print ${sale}`);
+    demand(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
   }
 
   private lend({ kiosk, incarnation, after }: LendCommand, { reserve }: LendResult): void {
@@ -136,11 +166,7 @@ export class ReserveChecker {
       demand(told.total === total && ticketNames(told.items).join() === tickets.join(), 'reported once', `sale ${sale} has changed`);
       this.reported.set(sale, made);
       this.requests.add(made.requestId);
-      for (const [place, ticket] of tickets.entries()) {
-        const isClaimed = made.marks.claims[place]! > 0 || this.missing.has(sale);
-        demand(isClaimed || !this.originals.has(`${sale} ${ticket}`), 'two originals', `sale ${sale} is reported without its print claims`);
-        this.unreported.delete(ticket);
-      }
+      for (const ticket of tickets) this.unreported.delete(ticket);
     }
   }
 

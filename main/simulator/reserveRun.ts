@@ -9,8 +9,10 @@ import { demand } from './violation';
 // What a random run with reserves does besides all the rest.
 
 /** Chances per interval of the run. */
-const CHANCE = { isolation: 0.015, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
+const CHANCE = { isolation: 0.015, flapping: 0.003, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
 const OFFLINE_MS = { min: 1_500, max: 5_000 };
+/** A flapping link is up for this long, which may be too short for a report. */
+const FLAP_MS = { min: 20, max: 600 };
 const LIVENESS_MS = 60_000;
 /** A recall takes at most this long on a good network. A kiosk that does not answer is awaited for that long again. */
 const RECALL_MS = 1_000;
@@ -27,6 +29,14 @@ export function disturbReserves(site: Site, random: Random, ids: readonly number
     for (const offline of random.chance(0.3) ? ids : [id]) site.isolate(offline, random.chance(0.5));
     site.later(ms, () => site.heal());
     if (site.faults.wipeRate > 0) site.later(ms / 3, () => putBackLater(site, random, id, ms / 3, mayLoseData));
+  }
+  if (random.chance(CHANCE.flapping)) {
+    for (let flaps = 5, at = 0; flaps > 0; flaps -= 1) {
+      site.later(at, () => site.isolate(id));
+      at += random.int(FLAP_MS.min, 3 * FLAP_MS.max);
+      site.later(at, () => site.heal());
+      at += random.int(FLAP_MS.min, FLAP_MS.max);
+    }
   }
   const { commands } = site.checker.reserves;
   if (commands.length > 0 && random.chance(CHANCE.lateCopy))
@@ -51,19 +61,26 @@ export function cutPowerAfterSettles(site: Site, random: Random, untilMs: number
   };
 }
 
-/** A kiosk that sells offline gets more customers. Some print at once, and some go straight to a gate. */
+/** A kiosk that is offline gets more customers. Some have just bought there, and their tickets are printed, scanned or cancelled. */
 export function queueAtOfflineKiosk(site: Site, random: Random, ids: readonly number[], asked: ClientRequest[]): void {
   const id = random.pick(ids);
-  if (site.kiosk(id).engine?.escrow.offline !== true || random.chance(0.5)) return;
-  const bought = site.buy(id, 1);
+  if (site.kiosk(id).engine?.selling !== false || random.chance(0.5)) return;
+  if (random.chance(0.03)) site.submit(id, { op: 'shift', action: { kind: 'open', float: 1_000 } });
+  const earlier = asked.slice(-60).filter(({ command, result }) => command.op === 'buy' && result?.ok && !('unreported' in result));
+  const bought = earlier.length > 0 && random.chance(0.4) ? random.pick(earlier) : site.buy(id, 1);
   asked.push(bought);
   site.later(random.int(1, OFFLINE_MS.min), () => {
-    const { result } = bought;
+    const { command, result } = bought;
     if (!result?.ok || result.op !== 'buy') return;
-    const [sale, number] = [result.sale, result.items[0]!.tickets[0]!];
-    if (random.chance(0.7)) site.print(id, sale, [number]);
-    const scan = () => site.submit(random.pick(ids), { op: 'admit', action: 'in', sale, event: 'demo', number, gate: 'demo' });
-    if (random.chance(0.3)) for (const ms of [0, OFFLINE_MS.max]) site.later(ms, scan);
+    const { sale, items } = result;
+    const [event, number] = [items[0]!.event, items[0]!.tickets[0]!];
+    const somewhere = () => (random.chance(0.6) ? id : random.pick(ids));
+    const sometimes = (chance: number, act: () => unknown) => {
+      for (const ms of [0, random.int(0, OFFLINE_MS.max)]) if (random.chance(chance)) site.later(ms, act);
+    };
+    sometimes(0.5, () => site.submit(somewhere(), { op: 'print', sale, tickets: [{ event, number }] }));
+    sometimes(0.3, () => site.submit(somewhere(), { op: 'admit', action: 'in', sale, event, number, gate: event }));
+    sometimes(0.1, () => site.cancel(somewhere(), command.requestId));
   });
 }
 
@@ -103,9 +120,13 @@ function writeOffLost(site: Site, random: Random, at: number): void {
  * @param running the kiosks that run
  */
 export function checkReserves(site: Site, random: Random, running: readonly number[]): void {
+  // A removal may still be waiting for a recall.
+  checkIdle(site);
   const ids = running.filter((id) => site.view(id).role !== 'removed');
   const living = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
+  const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);
+  demand(site.until(isReported, LIVENESS_MS), 'reported once', 'a print claim, scan or shift never reaches the log');
   const missing = () => [...answered].find(([sale, { incarnation }]) => living.has(incarnation) && !reported.has(sale))?.[0];
   demand(
     site.until(() => missing() === undefined, LIVENESS_MS),

@@ -1,7 +1,8 @@
-import { PAGE_BYTES } from '../../shared/constants';
+import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import type { EngineRules } from '../engine';
 import { ALPHA } from '../paxos';
 import { drawFaults, type Faults } from './faults';
+import { checkFlapping, PATTERNS } from './flapping';
 import { checkIdle } from './idle';
 import type { Variant } from './kiosk';
 import { Random } from './random';
@@ -12,6 +13,8 @@ import { type ClientRequest, Site } from './site';
 /** Simulated time of the phase with faults, and of the one without. */
 const SAFETY_MS = 15_000;
 const LIVENESS_MS = 60_000;
+/** Simulated time of the phase with flapping links, which some runs have at the end. */
+const FLAPPING_MS = 40_000;
 /** The run injects faults and sends requests at this interval. */
 const STEP_MS = 50;
 const DOWN_MS = { min: 50, max: 4_000 };
@@ -46,6 +49,8 @@ export interface RunResult {
   /** Sales from reserves, and commands that had to recall reserves. */
   readonly soldOffline: number;
   readonly recalls: number;
+  /** Print claims, scans and shifts that ledgers served. */
+  readonly servedOffline: number;
   readonly messages: ReadonlyMap<string, number>;
   readonly crashPoints: Site['crashPoints'];
 }
@@ -70,7 +75,7 @@ export function randomRun(options: RunOptions): RunResult {
     pageBytes: random.pick([1, 600, PAGE_BYTES]),
     batchesInFlight: random.pick([2, ALPHA, ALPHA]),
     // All kiosks support a newer version than the log has, so a version entry comes first.
-    supports: new Map(random.chance(0.2) ? ids.map((id) => [id, 2]) : []),
+    supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),
     ...(options.reserves ? { keep: random.pick(KEEPS), capacity: random.pick([60, 200, 400, 1_000]) } : {}),
   });
@@ -95,6 +100,7 @@ export function randomRun(options: RunOptions): RunResult {
   }
   const left = converge(site, random, ids);
   if (options.reserves) checkReserves(site, random, left);
+  if (options.reserves && left.length >= 3 && random.chance(0.1)) checkFlapping(site, random, random.pick(PATTERNS), FLAPPING_MS);
   if (random.chance(0.15)) recover(site, random, ids, left);
   checkIdle(site);
   if (options.reserves) checkManyEvents(site, random);
@@ -104,6 +110,7 @@ export function randomRun(options: RunOptions): RunResult {
     slots: site.checker.length,
     sold: site.sold(ids[0]!),
     soldOffline: site.checker.reserves.answered.size,
+    servedOffline: site.checker.reserves.servedOffline,
     recalls: site.checker.reserves.recalls,
     messages: site.messageCounts,
     crashPoints: site.crashPoints,

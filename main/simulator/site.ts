@@ -3,7 +3,7 @@ import type { Command } from '../../shared/commands';
 import type { Change } from '../../shared/commands/change';
 import type { CommandResult } from '../../shared/commands/results';
 import type { VoidCommand } from '../../shared/commands/void';
-import { PAGE_BYTES, RESERVES_VERSION } from '../../shared/constants';
+import { COMMANDS_VERSION, PAGE_BYTES } from '../../shared/constants';
 import { LOCALITY } from '../../shared/testing/locality';
 import { ENGINE_RULES, type EngineConfig, type EngineRules, isOtherLog, type Outcome, TICK_MS } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -372,7 +372,6 @@ export class Site implements World {
 
   private ask(kiosk: KioskId, given: Command): ClientRequest {
     const command = this.options.keep !== undefined && (given.op === 'buy' || given.op === 'admit') ? { secret: 1, ...given } : given;
-    if (command.op === 'confirm' && command.missing !== undefined) this.checker.reserves.missing.add(command.sale);
     const timeoutMs = this.drawTimeout();
     const asked: ClientRequest = { command, result: null, retries: timeoutMs === null };
     this.log(kiosk, `request ${command.requestId}: ${command.op === 'change' ? formatForTrace(command.change) : command.op}`);
@@ -437,7 +436,7 @@ export class Site implements World {
       uid: 'uid00000',
       // Its cash is rounded.
       locality: { ...LOCALITY, currency: 'CHF' },
-      supports: options.supports?.get(id) ?? (keep === undefined ? 1 : RESERVES_VERSION),
+      supports: options.supports?.get(id) ?? (keep === undefined ? 1 : COMMANDS_VERSION),
       certificate: () => String(id),
       isRevoked: (certificate) => certificate !== String(id) && this.revoked.has(Number(certificate)),
       isClockEarly: () => false,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { buy, event } from '../tickets/fixtures';
 import { Office } from '../tickets/testing/office';
-import { reserveAlarms } from './reserveViews';
+import { missingReserveWarnings, reserveAlarms } from './reserveViews';
 
 const alarms = ({ tickets }: Office) => reserveAlarms(tickets, []).map(({ code }) => code);
 
@@ -26,4 +26,15 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
   office.give({ op: 'import', sale });
   expect(alarms(office)).toEqual([]);
   expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
+});
+
+it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
+  const office = new Office();
+  expect(missingReserveWarnings(office.tickets)).toEqual([]);
+  office.change({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
+  for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
+    const created = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
+    office.give({ op: 'event', action: { kind: 'create', event: created } });
+  }
+  expect(missingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
 });

@@ -1,4 +1,5 @@
 import type { SaleView } from '../../shared/api/service';
+import { MAX_RESERVE } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
 import type { Note, Reserve, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
@@ -28,19 +29,37 @@ export function currentReserves(driver: Driver): readonly ReserveView[] {
 /** What somebody still has to do about reserves and their sales. */
 export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
-    ...tickets.reserves.alarms.filter(({ note, at }) => isOpen(tickets, note, at)).map(({ note }) => describeNote(note)),
+    ...tickets.reserves.alarms
+      .filter(({ note, at }) => isOpen(tickets, note, at))
+      .map(({ note }) => describeNote(note, tickets.locality?.timeZone)),
     ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
   ];
 }
 
-/** Tells the operator how this kiosk gets a reserve again after it has lost this one. Returns null if none is lost. */
+/** Tells the operator how to free the numbers of a reserve that this kiosk has lost. Returns null if none is lost. */
 export function lostReserveWarning(reserve: Reserve | null): LocalizedMessage | null {
-  return reserve === null ? null : localized(reserve.state === 'open' ? 'own_reserve_lost' : 'own_reserve_held_back', reserve.id);
+  return reserve === null ? null : localized('own_reserve_lost', reserve.id);
+}
+
+/** Tells the manager of events that should have a reserve and get less or none, because of their quotas or for lack of room. */
+export function missingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
+  const kept = inventory.pools.filter(({ open, spec }) => open && spec.keep);
+  if (kept.length === 0) return [];
+  const { members } = memberships.at(-1)!;
+  const shares = reserves.fairShares(null, members.length, now);
+  const names = (pools: typeof kept) => pools.map(({ spec }) => spec.name).join(', ');
+  const withQuotas = kept.filter(({ sellsOffline }) => !sellsOffline);
+  const withoutRoom = kept.filter((pool) => pool.sellsOffline && (shares.get(pool.spec.id) ?? 0) < pool.fairShare(members.length));
+  return [
+    ...(withQuotas.length === 0 ? [] : [localized('reserve_quotas', names(withQuotas))]),
+    ...(withoutRoom.length === 0 ? [] : [localized('reserve_full', MAX_RESERVE, names(withoutRoom))]),
+  ];
 }
 
 function isOpen(tickets: Tickets, note: Note, at: number): boolean {
   const { now, inventory } = tickets;
   const isRecent = now - at < ALARM_MS;
+  if ('scan' in note) return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');

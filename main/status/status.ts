@@ -1,4 +1,5 @@
 import type { KioskView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, type Locality, pickLocality } from '../../shared/domain/site';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Engine } from '../engine';
@@ -8,7 +9,7 @@ import type { Actions } from '../requests/actions';
 import type { ClerkSession } from '../requests/session';
 import type { SiteFiles } from '../site/siteFiles';
 import { findStalledWrite } from '../storage/files';
-import { currentReserves, lostReserveWarning, reserveAlarms } from './reserveViews';
+import { currentReserves, lostReserveWarning, missingReserveWarnings, reserveAlarms } from './reserveViews';
 import { buildView } from './view';
 import type { ViewFeed } from './viewFeed';
 
@@ -16,6 +17,8 @@ import type { ViewFeed } from './viewFeed';
 const STARTING_MS = 1_000;
 /** If writing a file other than the journal takes this long, the kiosk warns of it. */
 const WRITE_STALLED_MS = 5_000;
+/** A link may be missing for this long before the kiosk warns of it. */
+const UNLINKED_MS = 10_000;
 const MINUTE_MS = 60_000;
 
 export interface StatusDeps {
@@ -32,6 +35,8 @@ export interface StatusDeps {
 export class Status {
   /** The warnings that are already in the log file. */
   private logged: readonly string[] = [];
+  /** The members that another kiosk reaches and this one does not, and since when. */
+  private unlinkedSince = new Map<KioskId, number>();
   /** How this kiosk could sell after the last step. */
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   /** Until then the screen says "starting" instead of reporting a lost connection. That ends as soon as a sale is possible. */
@@ -87,7 +92,21 @@ export class Status {
       warnings: this.warnings(),
       reserves: currentReserves(driver),
       reserve: engine.escrow.view(),
+      unplugged: links.isUnplugged,
     });
+  }
+
+  /** Warns of members that run but have no link with this kiosk. The site works, but one more failure may stop it. */
+  private linkWarnings(): readonly LocalizedMessage[] {
+    const { driver, self } = this.deps;
+    const { members, peers } = driver.view();
+    const now = driver.now();
+    const reached = peers.filter((peer) => peer.reached);
+    const unlinked = members
+      .map(({ kiosk }) => kiosk)
+      .filter((id) => id !== self.id && !reached.some(({ kiosk }) => kiosk === id) && reached.some(({ reaches }) => reaches?.includes(id)));
+    this.unlinkedSince = new Map(unlinked.map((id) => [id, this.unlinkedSince.get(id) ?? now]));
+    return unlinked.filter((id) => now - this.unlinkedSince.get(id)! >= UNLINKED_MS).map((id) => localized('link_missing', id));
   }
 
   private warnings(): readonly LocalizedMessage[] {
@@ -95,6 +114,8 @@ export class Status {
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     return [
       ...reserveAlarms(engine.tickets, currentReserves(driver)),
+      ...missingReserveWarnings(engine.tickets),
+      ...this.linkWarnings(),
       lostReserveWarning(engine.escrow.lostReserve),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       this.requests.actions.warning,

@@ -103,6 +103,7 @@ describe('the list of kiosks', () => {
       warnings: [],
       reserves: [],
       reserve: null,
+      unplugged: false,
       ...rest,
     });
   }

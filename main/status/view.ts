@@ -17,7 +17,7 @@ export const RUNTIME = process.versions.electron === undefined ? `node ${process
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 
-export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve'> {
+export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'unplugged'> {
   readonly replica: EngineView;
   readonly site: SiteFile;
   readonly locality: Locality;
@@ -78,6 +78,7 @@ export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
     warnings: sources.warnings,
     reserves: sources.reserves,
     reserve: sources.reserve,
+    unplugged: sources.unplugged,
   };
 }
 

@@ -2,8 +2,8 @@ import { cp, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/pro
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LedgerRecord } from '../../shared/domain/reserves';
 import { skipOnWindows } from '../../shared/testing/platform';
+import type { LedgerRecord } from '../log/ledger';
 import { Store } from './store';
 
 const RECORDS: readonly LedgerRecord[] = [

@@ -1,25 +1,38 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../../shared/domain/reserves';
+import { type FoundLedger, type LedgerRecord, ledgerFault, ledgerRecordSchema } from '../log/ledger';
 import { appendToLog, type DataFile, type Document, openLog } from './dataFile';
 import { newerFormatError, StorageError } from './errors';
 import { backUpAndTruncate, FOLDER_MODE, fileSize, makeFolder, syncFolder, writeDurably } from './files';
 import { markFiles } from './highWaterMark';
-import { scan } from './line';
+import { salvage, scan } from './line';
 
 export const LEDGER = 'ledger.db';
 const DAMAGED = { reason: 'is damaged', loses: 'folder' } as const;
 
 /**
- * Reads a ledger up to its first fault. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
+ * Reads all intact records of a ledger. Its kiosk may be running, so this does not use NeDB, which would rewrite the file.
+ * @returns also the numbers of the records that are `missing`, counting from 1. If the file ends in damage, the last stands for the rest
  * @throws the system's error, or a StorageError for a record that it does not understand
  */
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
   const { payloads, tail, goodBytes } = scan(bytes);
-  const documents = payloads.map((payload): Document => JSON.parse(payload));
+  const intact = tail === 'damaged' ? salvage(bytes) : payloads;
+  const documents = intact.map((payload): Document => JSON.parse(payload));
+  const ids = new Set(documents.map(({ _id }) => Number(_id)));
+  const last = Number(documents.at(-1)?._id ?? 0);
+  const missing = Array.from({ length: last }, (_, index) => index + 1).filter((id) => !ids.has(id));
+  if (
+    tail === 'damaged' &&
+    !bytes
+      .toString('latin1')
+      .trimEnd()
+      .endsWith(intact.at(-1) ?? '\n')
+  )
+    missing.push(last + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
-  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', goodBytes, bytes };
+  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing, goodBytes, bytes };
 }
 
 function parseRecords(file: string, documents: readonly Document[]): LedgerRecord[] {

@@ -68,6 +68,15 @@ export function intactPayload(line: string): string | null {
   return payload.length === header?.length && hex(crc32(payload)) === header.payloadCrc ? payload : null;
 }
 
+/** Returns the payloads of all intact lines of a file, whatever is between them. */
+export function salvage(bytes: Buffer): string[] {
+  const text = bytes.toString('latin1');
+  return [...text.matchAll(/(?=[0-9a-f]{32} )/g)].flatMap(({ index }) => {
+    const length = readHeader(text.slice(index, index + HEADER_BYTES))?.length ?? 0;
+    return intactPayload(text.slice(index, index + HEADER_BYTES + length)) ?? [];
+  });
+}
+
 interface Header {
   readonly length: number;
   readonly remaining: number;

@@ -156,14 +156,14 @@ describe('events', () => {
     expect(tickets.resolve([{ n: 1 }], 0)).toMatchObject({ items: [{ event: 'match' }] });
   });
 
-  it('can shrink to the highest sold number, but not below it', () => {
+  it('can shrink to the highest sold number, but not below it, before version 3', () => {
     const tickets = openOffice();
     sell(tickets, '4 match');
     sell(tickets, '2 match');
     sell(tickets, '1 match');
     applyOne(tickets, undo('3.1'));
     const resize = (capacity: number) => applyOne(tickets, change({ kind: 'change', event: 'match', capacity }));
-    expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('number 7') });
+    expect(resize(6)).toMatchObject({ ok: false, reason: 'not_allowed', message: expect.stringContaining('at least 7') });
     expect(resize(7)).toMatchObject({ ok: true });
     expect(tickets.events()[0]).toMatchObject({ capacity: 7, sold: 5, remaining: 2 });
     expect(sell(tickets, '2 match')).toMatchObject({ items: [{ tickets: [5, 6] }], remaining: 0 });

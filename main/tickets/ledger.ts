@@ -1,46 +1,55 @@
 import type { SaleView } from '../../shared/api/service';
 import type { Command } from '../../shared/commands';
+import type { AdmitCommand } from '../../shared/commands/admit';
 import type { BuyCommand, BuyResult } from '../../shared/commands/buy';
-import type { ConfirmCommand } from '../../shared/commands/confirm';
-import type { PrintCommand } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
+import type { ShiftCommand } from '../../shared/commands/shift';
+import { MAX_RESERVE, OFFLINE_VERSION } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
-import type { LedgerRecord, PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
+import type { PrintMarks, Reserve, ReserveSale } from '../../shared/domain/reserves';
 import { messageFields } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
+import type { LedgerRecord, OfflineCommand } from '../log/ledger';
+import { checkAtGate, type Scanned } from './commands/admit';
 import { paymentFor, resolveOrder } from './commands/buy';
-import type { State } from './commands/handler';
-import { confirm, print } from './commands/print';
-import { cancelledBuy, type Refused, refused, reused } from './refusals';
-import { asPrinted, numbersIn, offlineSaleId, reserveOfSale } from './reserves';
-import { type PrintTable, type Sale, saleResult, saleView } from './sales';
+import { confirm, type PrintState, print } from './commands/print';
+import { cancelledBuy, type Refused, refused, reused, unknownSale } from './refusals';
+import { asPrinted, numbersIn, offlineSaleId, parseSaleSlot, reserveOfSale } from './reserves';
+import { type Sale, saleId, saleResult, saleView } from './sales';
+import { commandFingerprint, type Tickets } from './tickets';
 
-type PrintRecord = Extract<LedgerRecord, { t: 'page' }>;
+type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
+type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
- * One kiosk's record of its offline sales, which stands in for the log until they are reported. It is not part of the replicated state. The
- * caller must make each record durable before it reveals the outcome to anybody.
+ * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. It stands in for the log until they are
+ * reported, and decides by the log's rules, from the applied state plus the unreported records. It is not part of the replicated state.
+ * The caller must make each record durable before it reveals the outcome to anybody.
  */
 export class Ledger {
   /** Number of records. */
   length = 0;
-  /** True between a `begun` record and the next `ended`. */
+  /** False if the ledger is empty, or if its last record is `ended`. */
   inUse = false;
-  /** The offline sales by sale id, with their latest print marks. */
-  private readonly sales = new Map<string, ReserveSale>();
+  /** The offline sales by sale id, and their ids by request. */
+  private readonly sales = new Map<string, SaleRecord>();
   private readonly byRequest = new Map<RequestId, string>();
-  private readonly pages = new Map<RequestId, PrintRecord>();
+  /** The other commands, by the id of the client's request. */
+  private readonly commands = new Map<RequestId, CommandRecord>();
+  /** For each clerk, the last command that opened a shift. */
+  private readonly openings = new Map<string, ShiftCommand>();
   /** For each reserve: how many sales it has made, and the last number that it sold of each event. */
   private readonly used = new Map<string, { sales: number; readonly soldUpTo: Map<string, number> }>();
   private readonly closed = new Set<string>();
-  /** Reserves that were lent before this slot are lost, unless they are closed. */
+  /** Records may be missing about the reserves and sales before this slot. */
   private completeFrom = 0;
-  /** The ids of the sales that were not in the log at the last check. */
-  private readonly notInLog = new Set<string>();
+  /** What was not in the log at the last check: the ids of sales, and the commands by their subject, oldest first. */
+  private readonly salesToReport = new Set<string>();
+  private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
   /** Replays the records. `state` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
   constructor(
-    private readonly state: () => State,
+    private readonly state: () => Tickets,
     records: readonly LedgerRecord[],
   ) {
     for (const record of records) this.add(record);
@@ -50,49 +59,131 @@ export class Ledger {
     this.length += 1;
     this.inUse = record.t !== 'ended';
     if (record.t === 'closed') this.closed.add(record.reserve);
+    if (record.t === 'lost') this.completeFrom = Number.POSITIVE_INFINITY;
     if (record.t === 'resumed') this.completeFrom = parseSaleSlot(record.reserve);
-    if (record.t === 'lost') {
-      this.completeFrom = Number.POSITIVE_INFINITY;
-      for (const [name, offlineSale] of this.sales) if (this.isLost(reserveOfSale(name))) this.sales.set(name, asPrinted(offlineSale));
-    }
-    if (record.t === 'sale') this.addSale(record.sale);
-    if (record.t === 'page') {
-      this.pages.set(record.requestId, record);
-      this.sales.set(record.sale, { ...this.sales.get(record.sale)!, marks: record.marks });
-    }
+    if (record.t === 'sale') this.addSale(record);
+    if (record.t === 'command') this.addCommand(record);
+    const printed = record.t === 'page' ? this.sales.get(record.sale) : undefined;
+    if (record.t === 'page' && printed !== undefined)
+      this.sales.set(record.sale, { ...printed, sale: { ...printed.sale, marks: record.marks } });
   }
 
-  /** Reports whether a reserve can no longer be used to sell or print. */
+  /** Reports whether the ledger has all that this kiosk has done with the sale or reserve that has this id. */
+  isComplete(id: string): boolean {
+    return parseSaleSlot(id) >= this.completeFrom;
+  }
+
+  /** True from a `lost` record until the next `resumed`. */
+  get mustResume(): boolean {
+    return this.completeFrom === Number.POSITIVE_INFINITY;
+  }
+
+  /** Reports whether nothing more may be sold from a reserve. */
   isClosed(reserve: string): boolean {
-    return this.closed.has(reserve) || this.isLost(reserve);
+    return this.closed.has(reserve) || !this.isComplete(reserve);
   }
 
-  /** Whether a reserve may have made sales that this ledger lacks. */
+  /** Reports whether a reserve may have made sales that this ledger lacks. */
   isLost(reserve: string): boolean {
-    return parseSaleSlot(reserve) < this.completeFrom && !this.closed.has(reserve);
+    return !this.isComplete(reserve) && !this.closed.has(reserve);
   }
 
   /** The sales that the log does not have, oldest first. */
   unreported(): readonly ReserveSale[] {
-    return [...this.notInLog].flatMap((name) => this.unreportedSale(name) ?? []);
+    return [...this.salesToReport].flatMap((name) => this.unreportedSale(name) ?? []);
   }
 
+  /** Returns a sale as it is to be reported, or null if the log has it or this ledger does not. */
   unreportedSale(name: string): ReserveSale | null {
-    if (!this.notInLog.has(name)) return null;
-    const offlineSale = this.sales.get(name)!;
-    if (this.state().sales.reported(offlineSale) === null) return offlineSale;
-    this.notInLog.delete(name);
+    if (!this.salesToReport.has(name)) return null;
+    const { sale, opening } = this.sales.get(name)!;
+    if (this.state().sales.reported(sale) === null) return opening === undefined ? sale : { ...sale, shift: this.findShift(opening, sale) };
+    this.salesToReport.delete(name);
     return null;
+  }
+
+  /** Returns an unreported sale as claimed and without an owner, for a log that will not get this ledger's commands. */
+  standalone(sale: ReserveSale): ReserveSale {
+    const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
+    const commands = this.unreportedAbout(subjectOf({ op: 'print', sale: sale.sale }));
+    const printed = commands.flatMap((command) => (command.op === 'confirm' && command.missing === undefined ? command.tickets : []));
+    const isPrinted = (ticket: string) => printed.some(({ event, number }) => `${event} ${number}` === ticket);
+    const confirmed = tickets.map((ticket, index) => sale.marks.confirmed[index]! || isPrinted(ticket));
+    return asPrinted({ ...sale, marks: { ...sale.marks, confirmed } });
   }
 
   /** Stops reporting a sale that the log can't record. It is tried again after the next start. */
   skip(name: string): void {
-    this.notInLog.delete(name);
+    this.salesToReport.delete(name);
+  }
+
+  /** The commands that the log does not have. Those with the same subject are in order. */
+  unreportedCommands(): readonly OfflineCommand[] {
+    return [...this.commandsToReport.keys()].flatMap((subject) => this.unreportedAbout(subject));
+  }
+
+  /** Returns up to `limit` commands that may be reported now, in any order: the oldest of each subject, if the log has its sale. */
+  nextReports(limit: number): readonly OfflineCommand[] {
+    const next: OfflineCommand[] = [];
+    for (const subject of this.commandsToReport.keys()) {
+      const [oldest] = this.unreportedAbout(subject);
+      if (oldest === undefined || (oldest.op !== 'shift' && this.unreportedSale(oldest.sale) !== null)) continue;
+      if (next.push(oldest) === limit) break;
+    }
+    return next;
+  }
+
+  /** Reports whether the ledger must decide this command, because it knows something about its subject that the log does not. */
+  decides(command: OfflineCommand): boolean {
+    const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.unreportedSale(command.sale) !== null;
+    return isOwnPrint || this.unreportedAbout(subjectOf(command)).length > 0;
+  }
+
+  /** Returns the command with which a clerk has opened a shift that the log does not have yet, or null. */
+  unreportedOpening(clerk: string): ShiftCommand | null {
+    const opening = this.openings.get(clerk);
+    return opening === undefined || this.isReported(opening) ? null : opening;
+  }
+
+  /** Whether the log lacks a sale or a shift, so that it does not know how much cash is in a drawer. */
+  get hasUnreportedCash(): boolean {
+    return this.hasUnreportedOpening || this.unreported().length > 0;
+  }
+
+  get hasUnreportedOpening(): boolean {
+    return [...this.openings.values()].some((opening) => !this.isReported(opening));
+  }
+
+  /** Returns the number of the shift that a clerk has opened offline, if it is reported and still open. Otherwise it returns null. */
+  findOpenedShift(clerk: string): number | null {
+    const opening = this.openings.get(clerk);
+    const shift = opening === undefined ? null : this.findShift(opening.requestId, opening);
+    return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
+  }
+
+  /** Reports whether the ledger has the result of a request. */
+  has(id: RequestId): boolean {
+    return this.byRequest.has(id) || this.commands.has(id);
   }
 
   /** Returns the offline sale that a request made, whether or not it is reported. */
   findByRequest(id: RequestId): ReserveSale | undefined {
-    return this.sales.get(this.byRequest.get(id) ?? '');
+    return this.sales.get(this.byRequest.get(id) ?? '')?.sale;
+  }
+
+  /** Returns the ids of the sales that a damaged ledger lacks, as far as later sales from the same reserve show. */
+  missingSales(): readonly string[] {
+    const missing = new Set<string>();
+    for (const id of this.sales.keys()) {
+      const reserve = reserveOfSale(id);
+      for (let nth = 1; nth <= MAX_RESERVE && offlineSaleId(reserve, nth) !== id; nth += 1) missing.add(offlineSaleId(reserve, nth));
+    }
+    return [...missing].filter((id) => !this.sales.has(id));
+  }
+
+  /** Reports whether anything was sold from a reserve. */
+  hasSoldFrom(reserve: string): boolean {
+    return this.used.has(reserve);
   }
 
   /** The numbers of a reserve that are not sold, ascending. */
@@ -101,8 +192,8 @@ export class Ledger {
     return numbersIn(reserve, event).filter((number) => number > soldUpTo);
   }
 
-  /** Returns the sale that a buy would make from a reserve, or a refusal. It changes nothing. `at` is in ms since 1970. */
-  planSale(command: BuyCommand, reserve: Reserve, at: number): ReserveSale | Refused {
+  /** Returns the record of the sale that a buy would make from a reserve, or a refusal. It changes nothing. `at` is in ms since 1970. */
+  planSale(command: BuyCommand, reserve: Reserve, at: number): SaleRecord | Refused {
     const state = this.state();
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
@@ -130,28 +221,37 @@ export class Ledger {
     const marks = { claims: tickets.map(() => 0), confirmed: tickets.map(() => false), receipts: 0 };
     const { requestId, kiosk, clerk, shift = null, secret } = command;
     invariant(secret !== undefined, `buy ${requestId} has no secret for its tickets`);
-    const sale = offlineSaleId(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
-    return { sale, requestId, kiosk, clerk, at, shift, secret, payment, remaining: left.get(items[0]!.event)!.length, items, marks };
+    const id = offlineSaleId(reserve.id, (this.used.get(reserve.id)?.sales ?? 0) + 1);
+    const remaining = left.get(items[0]!.event)!.length;
+    const own = state.commandsVersion >= OFFLINE_VERSION ? ({ own: true } as const) : {};
+    const sale = { sale: id, requestId, kiosk, clerk, at, shift, secret, payment, remaining, items, marks, ...own };
+    const opening = this.unreportedOpening(clerk)?.requestId;
+    return { t: 'sale', sale, ...(opening === undefined ? {} : { opening }) };
   }
 
-  /** Applies the log's rules for a print claim or a confirmation to an unreported sale. Returns the record to append, or a refusal. */
-  planPrint(command: PrintCommand | ConfirmCommand, offlineSale: ReserveSale): PrintRecord | Refused {
-    const marks = {
-      claims: [...offlineSale.marks.claims],
-      confirmed: [...offlineSale.marks.confirmed],
-      receipts: offlineSale.marks.receipts,
-    };
-    const table = { sales: singleSaleTable(() => this.asSale({ ...offlineSale, marks }), marks) };
-    const result = command.op === 'print' ? print.apply(table, command, 0) : confirm.apply(table, command, 0);
-    if (!result.ok) return result;
-    const copies = result.op === 'print' ? { copies: [...result.copies] } : {};
-    return { t: 'page', requestId: command.requestId, sale: offlineSale.sale, ...copies, marks };
+  /**
+   * Returns the record of a command with its result, or a refusal. It changes nothing.
+   * @param at the time in ms since 1970
+   * @param inFlight other commands of this kiosk that may have taken effect in the log. Their claims and admissions count
+   */
+  plan(request: OfflineCommand, at: number, inFlight: readonly Command[]): CommandRecord | Refused {
+    const requestId = `offline:${request.kiosk}:${at.toString(36)}:${this.length}`;
+    const command = { ...request, requestId, offline: request.requestId, at };
+    const subject = subjectOf(command);
+    const counted = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
+    const result = this.execute(command, [...counted.filter((other) => subjectOf(other) === subject), ...this.unreportedAbout(subject)]);
+    return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
+  }
+
+  /** Decides a scan by the applied log and the unreported scans, without recording it. */
+  check(scanned: Scanned): ReturnType<typeof checkAtGate> {
+    return checkAtGate(this.state(), scanned, this.unreportedAbout(subjectOf({ op: 'admit', ...scanned })) as AdmitCommand[]);
   }
 
   /** Returns the result of a request that the ledger already has, or null if its id is unknown here. */
   knownResult(command: Command): CommandResult | null {
-    const page = this.pages.get(command.requestId);
-    if (page !== undefined) return printResult(page, command);
+    const record = this.commands.get(command.requestId);
+    if (record !== undefined) return commandFingerprint(record.command) === commandFingerprint(command) ? record.result : reused(command);
     const offlineSale = this.findByRequest(command.requestId);
     if (offlineSale === undefined) return null;
     const result = unreportedResult(offlineSale);
@@ -161,22 +261,87 @@ export class Ledger {
     return sale.status === 'cancelled' ? cancelledBuy(command) : saleResult(sale);
   }
 
-  /** An unreported sale for screens and printers, or null. */
+  /** Returns a sale for screens and printers if the ledger knows more about it than the log, and otherwise null. */
   view(name: string): SaleView | null {
-    const offlineSale = this.unreportedSale(name);
-    const sale = offlineSale === null ? null : this.asSale(offlineSale);
-    return sale === null ? null : { ...saleView(sale, [], () => false), unreported: true };
+    const marks = this.findMarks(name);
+    if (marks === null) return null;
+    const sale = { ...this.findSale(name)!, ...marks };
+    return sale.row === NO_ROW.row ? { ...saleView(sale, [], () => false), unreported: true } : this.state().view(sale);
   }
 
-  private addSale(offlineSale: ReserveSale): void {
-    this.sales.set(offlineSale.sale, offlineSale);
-    this.byRequest.set(offlineSale.requestId, offlineSale.sale);
-    this.notInLog.add(offlineSale.sale);
-    const reserve = reserveOfSale(offlineSale.sale);
+  /** Returns the print marks of a sale if the ledger knows more about it than the log, and otherwise null. */
+  findMarks(name: string): PrintMarks | null {
+    const commands = this.unreportedAbout(subjectOf({ op: 'print', sale: name }));
+    const sale = commands.length > 0 || this.unreportedSale(name) !== null ? this.findSale(name) : null;
+    return sale === null ? null : replayPrints(sale, commands).marks;
+  }
+
+  /** Returns the result of a command. @param earlier the commands with its subject that the applied log does not have */
+  private execute(command: OfflineCommand, earlier: readonly OfflineCommand[]): CommandResult {
+    const state = this.state();
+    switch (command.op) {
+      case 'admit':
+        return checkAtGate(state, command, earlier as AdmitCommand[]);
+      case 'shift': {
+        const { action, kiosk, clerk } = command;
+        invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
+        if (earlier.length > 0 || state.shifts.findOpen(kiosk, clerk) !== null)
+          return refused('shift', 'not_allowed', messageFields('shift_open_already', clerk));
+        return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
+      }
+      default: {
+        const sale = this.findSale(command.sale);
+        return sale === null ? unknownSale(command.op, command.sale) : replayPrints(sale, [...earlier, command]).result!;
+      }
+    }
+  }
+
+  private addSale(record: SaleRecord): void {
+    const { sale, requestId, items } = record.sale;
+    this.sales.set(sale, record);
+    this.byRequest.set(requestId, sale);
+    this.salesToReport.add(sale);
+    const reserve = reserveOfSale(sale);
     const used = this.used.get(reserve) ?? { sales: 0, soldUpTo: new Map() };
     used.sales += 1;
-    for (const { event, tickets } of offlineSale.items) used.soldUpTo.set(event, tickets.at(-1)!);
+    for (const { event, tickets } of items) used.soldUpTo.set(event, tickets.at(-1)!);
     this.used.set(reserve, used);
+  }
+
+  private addCommand(record: CommandRecord): void {
+    const { command } = record;
+    const subject = subjectOf(command);
+    this.commands.set(command.offline!, record);
+    this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), command]);
+    if (command.op === 'shift') this.openings.set(command.clerk, command);
+  }
+
+  private unreportedAbout(subject: string): readonly OfflineCommand[] {
+    const commands = this.commandsToReport.get(subject) ?? [];
+    while (commands.length > 0 && this.isReported(commands[0]!)) commands.shift();
+    if (commands.length === 0) this.commandsToReport.delete(subject);
+    return commands;
+  }
+
+  /** The print marks of a sale that entered the log without an owner have entered with it; see `standalone`. */
+  private isReported(command: OfflineCommand): boolean {
+    const state = this.state();
+    const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
+    return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.knownResult(command) !== null;
+  }
+
+  /** Returns the number that the log has given to a shift that was opened offline, or null if it has not yet. */
+  private findShift(opening: RequestId, { kiosk, clerk }: Pick<Command, 'kiosk' | 'clerk'>): number | null {
+    const { requests, shifts, applied } = this.state();
+    const result = requests.findResult(opening, applied)?.result;
+    if (result === undefined) return null;
+    // A refusal means that an earlier request had opened the clerk's shift after all.
+    return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk, clerk)?.shift ?? null);
+  }
+
+  private findSale(name: string): Sale | null {
+    const offlineSale = this.unreportedSale(name);
+    return offlineSale === null ? this.state().sales.find(name) : this.asSale(offlineSale);
   }
 
   /** Converts an offline sale to a `Sale`. Returns null if the applied log is too old to know its events and categories. */
@@ -203,9 +368,15 @@ export class Ledger {
 
 const NO_ROW = { row: -1, index: 0, claimsAt: 0 };
 
-/** The slot in which a reserve, or the reserve of a sale, was lent. */
-function parseSaleSlot(sale: string): number {
-  return Number.parseInt(sale, 10);
+/** Returns what a command is about. The outcome of a command depends only on the earlier ones with the same subject. */
+function subjectOf(
+  command:
+    | { op: 'print' | 'confirm'; sale: string }
+    | Pick<AdmitCommand, 'op' | 'sale' | 'event' | 'number'>
+    | Pick<ShiftCommand, 'op' | 'clerk'>,
+): string {
+  if (command.op === 'shift') return `drawer ${command.clerk}`;
+  return command.op === 'admit' ? `ticket ${command.sale} ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 
 function itemsText({ items }: BuyCommand | BuyResult): string {
@@ -218,16 +389,11 @@ function unreportedResult({ sale, items, payment, shift, remaining }: ReserveSal
   return { ok: true, op: 'buy', sale, items: sold, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
-function printResult({ sale, copies }: PrintRecord, command: Command): CommandResult {
-  const done = { ok: true, sale, slot: parseSaleSlot(sale) } as const;
-  const result: CommandResult = copies === undefined ? { ...done, op: 'confirm' } : { ...done, op: 'print', copies };
-  return command.op === result.op && command.sale === sale ? result : reused(command);
-}
-
-/** Returns a table that holds a single sale and writes all changes to `marks`. */
-function singleSaleTable(find: () => Sale | null, marks: PrintMarks): PrintTable {
-  return {
-    find,
+/** Applies print claims and confirmations to a copy of a sale's marks. Returns those marks, and the result of the last command. */
+function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks: PrintMarks; result: CommandResult | undefined } {
+  const marks = { claims: [...sale.claims], confirmed: [...sale.confirmed], receipts: sale.receipts };
+  const sales: PrintState['sales'] = {
+    find: () => ({ ...sale, ...marks }),
     claim: (_, ticketIndex) => marks.claims[ticketIndex]!++,
     unclaim: (_, ticketIndex) => marks.claims[ticketIndex]!--,
     claimReceipt: () => marks.receipts++,
@@ -236,4 +402,11 @@ function singleSaleTable(find: () => Sale | null, marks: PrintMarks): PrintTable
       marks.confirmed[ticketIndex] = true;
     },
   };
+  const results = commands.map((command) => {
+    if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
+    invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${saleId(sale)}`);
+    // Only the owner of a sale records claims. It omits its incarnation if it may have lost some, and then gets copies.
+    return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
+  });
+  return { marks, result: results.at(-1) };
 }

@@ -6,11 +6,12 @@ import { invariant } from '../../shared/invariant';
 import type { PoolState } from '../log/snapshot';
 import { Holds } from './holds';
 
-/** A reserve gets at most 1/SHARES of the available tickets, so reserves shrink as the event sells out. */
-const SHARES = 8;
+/** The pool keeps this many times as much as one reserve has, so reserves shrink as the event sells out. */
+const POOL_SHARES = 7;
 
-/** A recall ends after this time. By then its buyer may have given up, and the kiosks need reserves again for the next outage. */
-const RECALLED_MS = 60_000;
+/** A recall ends this long after the last attempt of its buyer, who tries every second. Before version 3 it lasted a minute. */
+export const RECALL_MS = 10_000;
+const OLD_RECALL_MS = 60_000;
 
 /** Consecutive numbers: the first one, and how many. */
 export type Range = readonly [first: number, count: number];
@@ -23,13 +24,15 @@ type Category = PoolSpec['categories'][number];
 type ChangedTimes = { readonly [Time in keyof EventTimes]?: EventTimes[Time] | null };
 
 /**
- * The tickets of one event, numbered from 1 to its capacity. The lowest free number is sold first. Each recovery reverses the direction, so
- * that if the old majority is still running, it and the recovered kiosk sell from opposite ends.
+ * The tickets of one event, numbered from 1. The lowest free number is sold first. Each recovery reverses the direction, so that
+ * if the old majority is still running, it and the recovered kiosk sell from opposite ends.
  */
 export class Pool {
   /** Free numbers as ascending ranges with gaps between them. */
   private free: Range[];
   private count: number;
+  /** Numbers that no longer exist, because the capacity was lowered after a higher number had been taken. They are ascending. */
+  private gaps: Range[] = [];
   /** How many numbers are held back: not for sale, because a lost kiosk or a lost part of the log may have sold them. */
   heldBack = 0;
   /** How many numbers are in open reserves. `Reserves` knows which. */
@@ -73,22 +76,33 @@ export class Pool {
     return Math.min(this.count, this.available + n);
   }
 
-  /** Returns how many numbers a kiosk would be lent now, if it first gave back `returned` numbers. */
-  share(returned: number, now: number): number {
-    const { recalled } = this;
-    const isRecalled = recalled !== null && this.left <= recalled.left && now < recalled.at + RECALLED_MS;
-    if (!this.open || isRecalled) return 0;
-    return Math.min(this.spec.keep ?? 0, Math.floor((this.available + returned) / SHARES));
+  /** Whether numbers may be lent: the event is on sale, and its reserves are not being recalled. */
+  get lends(): boolean {
+    return this.open && (this.recalled === null || this.left > this.recalled.left);
   }
 
-  /** How many numbers each of these kiosks would hold if all held the same. Lending and settling do not change it. */
-  fairShare(kiosks: number, now: number): number {
-    return Math.min(this.share(this.lent, now), Math.floor(this.left / (SHARES + kiosks - 1)));
+  /** Whether an offline kiosk can sell any category. It can't count a quota. */
+  get sellsOffline(): boolean {
+    return this.categories.some(({ quota }) => quota === undefined);
   }
 
-  /** Suspends lending until RECALLED_MS have passed or more tickets are left, so that recalled numbers reach the waiting buyer. */
-  recall(now: number): void {
-    this.recalled = { left: this.left, at: now };
+  /** Returns how many numbers each kiosk should hold if there are `kiosks` of them. Lending and settling do not change the result. */
+  fairShare(kiosks: number): number {
+    return this.lends ? Math.min(this.spec.keep ?? 0, Math.floor(this.left / (POOL_SHARES + kiosks))) : 0;
+  }
+
+  /** How many numbers a `lend` from before version 3 gets. */
+  get oldShare(): number {
+    return this.lends ? Math.min(this.spec.keep ?? 0, Math.floor(this.available / (POOL_SHARES + 1))) : 0;
+  }
+
+  /** Suspends lending for `ms`, or until more tickets are left, so that recalled numbers reach the waiting buyer. */
+  recall(now: number, ms: number | undefined): void {
+    this.recalled = { left: this.left, at: now, ms };
+  }
+
+  private get recallEnd(): number {
+    return this.recalled === null ? Number.POSITIVE_INFINITY : this.recalled.at + (this.recalled.ms ?? OLD_RECALL_MS);
   }
 
   /** Sets how many tickets each kiosk keeps. This ends a recall. */
@@ -113,18 +127,27 @@ export class Pool {
     return quota === undefined ? null : Math.max(0, quota - (this.taken[categoryIndex] ?? 0));
   }
 
+  /** Reports whether more tickets of a category are sold than its quota allows. */
+  exceedsQuota(categoryIndex: number): boolean {
+    return (this.taken[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
+  }
+
   /** The highest number that is or may be sold; 0 for none. */
   get highestSold(): number {
-    const { capacity } = this.spec;
-    const [first, count] = this.free.at(-1) ?? [capacity + 1, 0];
-    return first + count > capacity ? first - 1 : capacity;
+    const { highestNumber } = this;
+    const [first, count] = this.free.at(-1) ?? [highestNumber + 1, 0];
+    return first + count > highestNumber ? first - 1 : highestNumber;
+  }
+
+  private get highestNumber(): number {
+    return this.spec.capacity + countNumbers(this.gaps);
   }
 
   /** The last number in selling order that is sold or lent. If there is none, it is the first number in selling order. */
   get lastTaken(): number {
     if (!this.downward) return Math.max(1, this.highestSold);
     const [first, count] = this.free[0] ?? [1, 0];
-    return Math.min(this.spec.capacity, first === 1 ? count + 1 : 1);
+    return Math.min(this.highestNumber, first === 1 ? count + 1 : 1);
   }
 
   rename(name: string): void {
@@ -146,13 +169,14 @@ export class Pool {
     return this.open && this.past === undefined ? salesEndTime(this.current) : null;
   }
 
-  /** When sales or a hold will next end automatically, in ms since 1970, or infinity if never. */
+  /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
   get deadline(): number {
-    return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline);
+    return Math.min(this.salesEnd ?? Number.POSITIVE_INFINITY, this.holds.deadline, this.recallEnd);
   }
 
-  /** Ends the sales and holds that are due at `now`, the log's time. */
+  /** Ends the sales, holds and recall that are due at `now`, the log's time. */
   advance(now: number): void {
+    if (now >= this.recallEnd) this.recalled = null;
     this.holds.expire(now);
     if (this.salesEnd === null || now < this.salesEnd) return;
     this.isOpen = false;
@@ -199,18 +223,22 @@ export class Pool {
     this.current = { ...this.current, reentry };
   }
 
-  /** The smallest capacity that still covers all sold, lent and held tickets. */
-  get minCapacity(): number {
-    return Math.max(this.highestSold, this.spec.capacity - this.available);
-  }
-
-  /** Changes the capacity. @throws InvariantError if a number above the new capacity is sold */
+  /** Changes the capacity. A lower one removes the highest free numbers. @throws InvariantError if too few are free */
   resize(capacity: number): void {
-    invariant(capacity >= this.highestSold, `${this.spec.id} shrinks to ${capacity} while number ${this.highestSold} is sold`);
-    const before = this.current.capacity;
+    let missing = capacity - this.spec.capacity;
+    let highest = this.highestNumber;
+    if (missing < 0) this.gaps = [...this.gaps, ...this.takeRanges(-missing, true)].sort(([a], [b]) => a - b);
+    for (let last = this.gaps.at(-1); last !== undefined && last[0] + last[1] > highest; last = this.gaps.at(-1))
+      highest -= this.gaps.pop()![1];
+    while (missing > 0) {
+      const [first, count] = this.gaps[0] ?? [highest + 1, missing];
+      const part = Math.min(count, missing);
+      this.gaps = without(this.gaps, first, first + part - 1);
+      this.current = { ...this.current, capacity: this.spec.capacity + part };
+      this.add([first, part]);
+      missing -= part;
+    }
     this.current = { ...this.current, capacity };
-    if (capacity > before) this.add([before + 1, capacity - before]);
-    else this.remove(capacity + 1, before);
   }
 
   /** Replaces the categories that are on sale. */
@@ -250,11 +278,12 @@ export class Pool {
 
   /** Takes a number that a kiosk sold from a reserve that was written off. Returns false if the number is not free. */
   takeIfFree(number: number): boolean {
-    const { capacity } = this.spec;
-    if (number > capacity) {
+    const above = number - this.highestNumber;
+    if (above > 0 || this.gaps.some(([first, count]) => number >= first && number < first + count)) {
       // The capacity was reduced in the meantime. Raise it to cover this number, but hold back the numbers in between.
-      this.current = { ...this.current, capacity: number };
-      this.heldBack += number - capacity - 1;
+      this.current = { ...this.current, capacity: this.spec.capacity + Math.max(1, above) };
+      this.heldBack += Math.max(0, above - 1);
+      this.gaps = without(this.gaps, number, number);
       return true;
     }
     const before = this.count;
@@ -280,18 +309,23 @@ export class Pool {
   }
 
   private takeNext(n: number): number[] {
+    return this.takeRanges(n, this.downward).flatMap(expandRange);
+  }
+
+  /** Takes the `n` lowest or highest free numbers, and returns them as ascending ranges. */
+  private takeRanges(n: number, highest: boolean): Range[] {
     invariant(Number.isSafeInteger(n) && n >= 1, `${n} tickets of ${this.spec.id} taken`);
     invariant(n <= this.count, `${n} tickets of ${this.spec.id} taken while ${this.count} are free`);
     const taken: Range[] = [];
     for (let missing = n; missing > 0; ) {
-      const [first, count] = this.free.at(this.downward ? -1 : 0)!;
+      const [first, count] = this.free.at(highest ? -1 : 0)!;
       const part = Math.min(count, missing);
-      const from = this.downward ? first + count - part : first;
+      const from = highest ? first + count - part : first;
       this.remove(from, from + part - 1);
       taken.push([from, part]);
       missing -= part;
     }
-    return (this.downward ? taken.reverse() : taken).flatMap(expandRange);
+    return highest ? taken.reverse() : taken;
   }
 
   /** Puts the numbers of refunded or cancelled tickets back on sale. */
@@ -314,7 +348,7 @@ export class Pool {
     this.downward = !downward;
     if (soldTo === undefined) return () => false;
     const unknown = (this.spec.keep ?? 0) * kiosks;
-    const [first, last] = downward ? [soldTo - unknown, this.spec.capacity] : [1, soldTo + unknown];
+    const [first, last] = downward ? [soldTo - unknown, this.highestNumber] : [1, soldTo + unknown];
     this.remove(first, last);
     this.heldBack += before - this.count;
     return (number) => number >= first && number <= last;
@@ -353,6 +387,7 @@ export class Pool {
       ...(this.inside > 0 ? { inside: this.inside } : {}),
       ...(this.lent > 0 ? { lent: this.lent } : {}),
       ...(this.recalled === null ? {} : { recalled: this.recalled }),
+      ...(this.gaps.length > 0 ? { gaps: this.gaps } : {}),
       ...(this.soldTwice.length > 0 ? { soldTwice: this.soldTwice } : {}),
       ...(this.heldBack > 0 ? { heldBack: this.heldBack } : {}),
       ...(this.downward ? { downward: true } : {}),
@@ -374,6 +409,7 @@ export class Pool {
     pool.holds = new Holds(holds);
     pool.lent = reserves.lent ?? 0;
     pool.recalled = reserves.recalled ?? null;
+    pool.gaps = [...(reserves.gaps ?? [])];
     pool.soldTwice = [...(reserves.soldTwice ?? [])];
     return pool;
   }
@@ -389,7 +425,7 @@ export class Pool {
     const at = this.indexAbove(first);
     const [below, above] = [this.free[at - 1], this.free[at]];
     const isNew = (below === undefined || below[0] + below[1] <= first) && (above === undefined || end <= above[0]);
-    invariant(first >= 1 && end - 1 <= this.spec.capacity && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
+    invariant(first >= 1 && end - 1 <= this.highestNumber && isNew, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
     const joinsBelow = below !== undefined && below[0] + below[1] === first;
     const joinsAbove = above !== undefined && above[0] === end;
     const from = joinsBelow ? below[0] : first;
@@ -403,12 +439,7 @@ export class Pool {
     const from = Math.max(0, this.indexAbove(first) - 1);
     const to = this.indexAbove(last);
     const touched = this.free.slice(from, to);
-    const kept = touched.flatMap(([start, count]): Range[] => {
-      const end = start + count - 1;
-      const below: Range = [start, Math.min(end + 1, first) - start];
-      const above: Range = [Math.max(start, last + 1), end - Math.max(start - 1, last)];
-      return [below, above].filter((range) => range[1] > 0);
-    });
+    const kept = without(touched, first, last);
     this.free.splice(from, to - from, ...kept);
     this.count += countNumbers(kept) - countNumbers(touched);
   }
@@ -423,6 +454,16 @@ export class Pool {
     }
     return low;
   }
+}
+
+/** Returns the ranges without the numbers from `first` to `last`. */
+function without(ranges: readonly Range[], first: number, last: number): Range[] {
+  return ranges.flatMap(([start, count]): Range[] => {
+    const end = start + count - 1;
+    const below: Range = [start, Math.min(end + 1, first) - start];
+    const above: Range = [Math.max(start, last + 1), end - Math.max(start - 1, last)];
+    return [below, above].filter((range) => range[1] > 0);
+  });
 }
 
 function countNumbers(ranges: readonly Range[]): number {
@@ -504,17 +545,17 @@ export class Inventory {
     return null;
   }
 
-  /** When sales or a hold will next end automatically, in ms since 1970, or null if never. */
-  get deadline(): number | null {
-    return Number.isFinite(this.next) ? this.next : null;
+  /** When sales, a hold or a recall will next end automatically, in ms since 1970, or infinity if never. */
+  get deadline(): number {
+    return this.next;
   }
 
-  /** Recomputes `deadline`. Call it after a change to an event's times or holds, and after opening or closing an event. */
+  /** Recomputes `deadline`. Call it after a change to an event's times or holds, after opening or closing an event, and after a recall. */
   updateDeadline(): void {
     this.next = Math.min(...this.pools.map(({ deadline }) => deadline));
   }
 
-  /** Ends the sales and holds that are due at `now`, the log's time. */
+  /** Ends the sales, holds and recalls that are due at `now`, the log's time. */
   advance(now: number): void {
     if (now < this.next) return;
     for (const pool of this.pools) pool.advance(now);

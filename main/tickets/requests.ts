@@ -16,8 +16,8 @@ export const EXPIRY_SLOTS = 50_000;
 
 /**
  * Deduplicates requests, so that each takes effect at most once (Ongaro's dissertation, section 6.3). The table is part of the replicated
- * state and changes only when a slot is applied. Sales, cancelled requests and membership changes are kept permanently, and all other
- * results for RESULTS_KEPT_SLOTS.
+ * state and changes only when a slot is applied. Sales, cancelled requests, membership changes and the reports of offline kiosks are
+ * kept permanently, and all other results for RESULTS_KEPT_SLOTS.
  */
 export class RequestTable {
   constructor(
@@ -67,7 +67,7 @@ export class RequestTable {
       this.sales.findByRequest(requestId) === null && this.findResult(requestId, slot) === null,
       `request ${requestId} takes effect a second time`,
     );
-    const table = command.op === 'change' && result.ok ? this.permanent : this.recent;
+    const table = (command.op === 'change' && result.ok) || 'offline' in command ? this.permanent : this.recent;
     table.add(slot, requestId, this.fingerprint(command), result);
   }
 }

@@ -4,10 +4,24 @@ import { EXPIRY_SLOTS } from './requests';
 import { Office, RESERVE } from './testing/office';
 
 describe('a reserve', () => {
-  it('counts as left, is sold by nobody else, and keeps the event from shrinking', () => {
+  it('counts as left, and is sold by nobody else', () => {
     const office = new Office();
     expect(office.give(buy('a', '1 match'))).toMatchObject({ items: [{ tickets: [11] }], remaining: 99 });
-    expect(new Office().change({ capacity: 9 })).toMatchObject({ said: { code: 'below_lent' } });
+  });
+
+  it('is recalled for a lower capacity, which limits how many are sold, whatever their numbers', () => {
+    const office = new Office();
+    const shrink = (capacity: number, without: string[] = []) =>
+      office.give({ op: 'event', action: { kind: 'change', event: 'match', capacity }, without });
+    office.give(buy('a', '2 match'));
+    expect(shrink(5)).toMatchObject({ reason: 'lent' });
+    expect(shrink(5, [RESERVE])).toMatchObject({ said: { code: 'below_lent', values: [12, expect.anything()] } });
+    office.settle();
+    expect(shrink(1)).toMatchObject({ said: { code: 'below_sold' } });
+    expect(shrink(5)).toMatchObject({ ok: true });
+    expect(office.give(buy('b', '3 match'))).toMatchObject({ items: [{ tickets: [1, 2, 3] }], remaining: 0 });
+    office.change({ capacity: 14 });
+    expect(office.give(buy('c', '9 match'))).toMatchObject({ items: [{ tickets: [4, 5, 6, 7, 8, 9, 10, 13, 14] }], remaining: 0 });
   });
 
   it('is lent once, and only after the one before it', () => {
@@ -32,11 +46,12 @@ describe('a reserve', () => {
     expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
   });
 
-  it('is lent again a minute after a recall', () => {
+  it('is lent again ten seconds after a recall', () => {
     const office = new Office();
     office.give(buy('a', '95 match'));
     office.settle();
-    office.give(buy('b', '1 match', { at: 60_000 }));
+    expect(office.tickets.deadline).toBe(10_000);
+    office.give(buy('b', '1 match', { at: 10_000 }));
     expect(office.lend(RESERVE)).toMatchObject({ lent: [{ event: 'match' }] });
   });
 
@@ -73,6 +88,20 @@ describe('a reported sale', () => {
     expect(office.tickets.sale('6.1')).toMatchObject({ requestId: 'b' });
     expect(office.tickets.sale(`${office.tickets.applied - 1}.1`)).toBeNull();
     expect(office.tickets.shifts.view(1)).toMatchObject({ expected: 0, closed: { reportedSince: { cash: { cents: 2_200 } } } });
+  });
+
+  it('gets a note if its event was closed, a quota was set or its clerk was disabled', () => {
+    const office = new Office();
+    const pin = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
+    for (const target of ['ann', 'ben'])
+      office.give({ op: 'clerk', action: { kind: 'add', target, name: target, permissions: ['clerks'], pin } });
+    office.sellOffline('a', '2 match', { clerk: 'ann' });
+    office.sellOffline('b', '1 match', { clerk: 'ben' });
+    office.change({ quotas: [{ category: 'adult', quota: 2 }] });
+    office.give({ op: 'event', action: { kind: 'close', event: 'match' } });
+    office.give({ op: 'clerk', action: { kind: 'change', target: 'ann', active: false } });
+    const notes = ['event_closed', 'clerk_disabled', 'event_closed', 'quota_exceeded'].map((kind) => ({ kind }));
+    expect(office.settle()).toMatchObject({ notes });
   });
 
   it.each([

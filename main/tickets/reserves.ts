@@ -1,4 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
+import type { LendCommand } from '../../shared/commands/lend';
 import { MAX_RESERVE } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import type { Numbers, Reserve, ReserveSale, ReservesState } from '../../shared/domain/reserves';
@@ -23,8 +24,13 @@ export function reserveOfSale(sale: string): string {
   return `${slot}.${Math.floor(Number(index) / IDS_PER_RESERVE)}`;
 }
 
-/** Marks all tickets of a sale as printed, so that every later print is a copy. This is for ledgers that may lack print claims. */
-export function asPrinted(sale: ReserveSale): ReserveSale {
+/** Returns the slot in the id of a sale or a reserve. For an offline sale, this is the slot in which its reserve was lent. */
+export function parseSaleSlot(id: string): number {
+  return Number.parseInt(id, 10);
+}
+
+/** Returns the sale without an owner and with all tickets claimed, so that every print through the log is a copy. */
+export function asPrinted({ own: _, ...sale }: ReserveSale): ReserveSale {
   return { ...sale, marks: { ...sale.marks, claims: sale.marks.claims.map((claims) => Math.max(1, claims)) } };
 }
 
@@ -67,9 +73,9 @@ export class Reserves {
     return this.all.find((reserve) => reserve.id === id);
   }
 
-  /** Returns the reserve of an incarnation, which holds at most one. */
-  heldBy(incarnation: string): Reserve | undefined {
-    return this.all.find((reserve) => reserve.incarnation === incarnation);
+  /** Returns the reserves of an incarnation, oldest first. It holds two while it replaces one by the next. */
+  heldBy(incarnation: string): readonly Reserve[] {
+    return this.all.filter((reserve) => reserve.incarnation === incarnation);
   }
 
   findHolder(event: string, number: number): Reserve | undefined {
@@ -81,61 +87,46 @@ export class Reserves {
     return this.borrower(kiosk)?.newest ?? null;
   }
 
-  /** Whether a `lend` is current: it names the kiosk's newest reserve, and this incarnation holds none. */
-  isNext({ kiosk, incarnation, after }: { kiosk: KioskId; incarnation: string; after: string | null }): boolean {
-    return after === this.findNewest(kiosk) && this.heldBy(incarnation) === undefined;
+  /** Whether a `lend` is current: it names the kiosk's newest reserve. Before version 3, the incarnation also had to hold none. */
+  isNext({ kiosk, incarnation, after, wanted }: LendCommand): boolean {
+    return after === this.findNewest(kiosk) && (wanted !== undefined || this.heldBy(incarnation).length === 0);
   }
 
   /**
-   * How many numbers of each event a kiosk would be lent now. If they don't all fit, the next events come first.
+   * Returns how many numbers of each event a kiosk should hold if there are `kiosks` of them. Lending and settling do not change the result.
+   * @param kiosk null for any member
    * @param now the log's time
-   * @param returned the reserve that it gives back first
    */
-  shares(kiosk: KioskId, now: number, returned?: Reserve): ReadonlyMap<string, number> {
+  fairShares(kiosk: KioskId | null, kiosks: number, now: number): ReadonlyMap<string, number> {
+    return this.allot(kiosk, now, (pool) => (pool.sellsOffline ? pool.fairShare(kiosks) : 0));
+  }
+
+  /** Returns how many numbers of each event a `lend` gets. */
+  grant({ kiosk, wanted }: LendCommand, now: number): ReadonlyMap<string, number> {
+    return this.allot(kiosk, now, ({ spec, lends, available, oldShare }) => {
+      if (wanted === undefined) return oldShare;
+      return lends ? Math.min(available, wanted.find(({ event }) => event === spec.id)?.n ?? 0) : 0;
+    });
+  }
+
+  /** Fills one reserve. If the events do not all fit, the next ones come first. A kiosk that is being removed gets nothing. */
+  private allot(kiosk: KioskId | null, now: number, share: (pool: Pool) => number): ReadonlyMap<string, number> {
     const shares = new Map<string, number>();
     if (now < (this.borrower(kiosk)?.leavingUntil ?? 0)) return shares;
     let room = MAX_RESERVE;
     for (const id of this.keptEvents(now)) {
-      const n = Math.min(room, this.pool(id).share(numbersIn(returned, id).length, now));
+      const n = Math.min(room, share(this.pool(id)));
       if (n > 0) shares.set(id, n);
       room -= n;
     }
     return shares;
   }
 
-  /** The fair share of each event that has reserves, the next event first. Lending and settling do not change the result. */
-  fairShares(kiosks: number, now: number): readonly (readonly [event: string, share: number])[] {
-    return this.keptEvents(now).map((id) => [id, this.pool(id).fairShare(kiosks, now)]);
-  }
-
-  /**
-   * Reports whether a kiosk must return its reserve: if the reserve is written off, if the kiosk is leaving, if it holds more than an
-   * event's `keep`, or if it holds numbers of an event that has stopped lending. A `lend` to another kiosk can't cause this, because every
-   * `lend` leaves at least seven numbers in the pool.
-   */
-  mustReturn(held: Reserve, now: number): boolean {
-    if (held.state !== 'open' || this.shares(held.kiosk, now, held).size === 0) return true;
-    return held.items.some(({ event, tickets: { length } }) => {
-      const pool = this.pool(event);
-      return length > 0 && (length > (pool.spec.keep ?? 0) || pool.share(length, now) === 0);
-    });
-  }
-
-  /**
-   * A reserve is large if it has more than twice what a pool would lend it now. It is small if it has less than half of its fair share,
-   * or less than `keep` although there is enough for all kiosks.
-   */
-  judgeSize(held: Reserve, kiosks: number, now: number): 'large' | 'small' | 'right' {
-    if (held.items.some(({ event, tickets }) => tickets.length > 2 * this.pool(event).share(tickets.length, now))) return 'large';
-    let room = MAX_RESERVE;
-    for (const [event, fairShare] of this.fairShares(kiosks, now)) {
-      const pool = this.pool(event);
-      const { length } = numbersIn(held, event);
-      const wanted = Math.min(room, fairShare, pool.share(length, now));
-      if (length < (wanted === pool.spec.keep ? wanted : wanted / 2)) return 'small';
-      room -= length;
-    }
-    return 'right';
+  /** Returns when a kiosk whose removal has not happened may next borrow again, in ms since 1970; infinity if there is none. */
+  findDeadline(now: number): number {
+    let next = Number.POSITIVE_INFINITY;
+    for (const { leavingUntil } of this.current.borrowers) if (leavingUntil > now) next = Math.min(next, leavingUntil);
+    return next;
   }
 
   lend(holder: Omit<Reserve, 'state' | 'items'>, shares: ReadonlyMap<string, number>): Reserve {
@@ -212,7 +203,7 @@ export class Reserves {
     return sortByDate(kept, now).map(({ id }) => id);
   }
 
-  private borrower(kiosk: KioskId) {
+  private borrower(kiosk: KioskId | null) {
     return this.current.borrowers.find((borrower) => borrower.kiosk === kiosk);
   }
 

@@ -33,6 +33,9 @@ const RETURNED = 64;
 const CONFIRMED = 128;
 /** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
 const NAMED = 0x8000;
+/** Another flag in that field. It marks a sale that its kiosk owns. */
+const OWN = 0x4000;
+const FLAGS = NAMED | OWN;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -56,6 +59,8 @@ export interface NewSale {
   readonly index: number;
   /** The id of a sale from a reserve. Its slot and index are those of the command that reported it. */
   readonly name?: string | undefined;
+  /** Its kiosk owns it; see `State.findOwner`. */
+  readonly own?: boolean | undefined;
   readonly kiosk: KioskId;
   readonly clerk: string;
   /** The log's time, in ms since 1970. */
@@ -167,7 +172,7 @@ export class Sales {
     while (low <= high) {
       const middle = (low + high) >> 1;
       const reader = new RowReader(this.rows.read(middle));
-      const compared = reader.u53() - slot || (reader.u16() & ~NAMED) - index;
+      const compared = reader.u53() - slot || (reader.u16() & ~FLAGS) - index;
       if (compared === 0) {
         const sale = this.read(middle);
         return sale.status === 'never' || sale.name !== undefined ? null : sale;
@@ -281,7 +286,7 @@ export class Sales {
   private write(sale: NewSale, status: Status): void {
     const numbers = countTickets(sale);
     const { writer } = this;
-    const index = sale.name === undefined ? sale.index : sale.index | NAMED;
+    const index = sale.index | (sale.name === undefined ? 0 : NAMED) | (sale.own ? OWN : 0);
     writer.begin().u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -302,7 +307,7 @@ export class Sales {
     const reader = new RowReader(this.rows.read(row));
     const slot = reader.u53();
     const flagged = reader.u16();
-    const index = flagged & ~NAMED;
+    const index = flagged & ~FLAGS;
     const kiosk = reader.u8();
     const state = reader.u8();
     const status = unpackStatus(state);
@@ -337,6 +342,7 @@ export class Sales {
       slot,
       index,
       name: flagged & NAMED ? reader.ascii() : undefined,
+      own: (flagged & OWN) !== 0,
       kiosk,
       clerk,
       at,

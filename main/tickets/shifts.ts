@@ -135,7 +135,7 @@ export class Shifts {
       return refused('shift', 'not_allowed', messageFields('shift_elsewhere', clerk, running.shift, kiosk));
     }
     this.last += 1;
-    this.open.set(this.last, { shift: this.last, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: NO_TOTALS });
+    this.open.set(this.last, newShift(this.last, slot, { kiosk, clerk, at }, float));
     return { ok: true, op: 'shift', shift: this.last, expected: float, slot };
   }
 
@@ -183,7 +183,17 @@ export function notOpen(op: Command['op'], shift: number, view: ShiftView | null
   return refused(op, 'no_shift', message);
 }
 
-function toShiftView(shift: OpenShift): ShiftView {
+/** Returns a shift that has just been opened, with `float` cents in its drawer. */
+export function newShift(
+  shift: number,
+  slot: Slot,
+  { kiosk, clerk, at }: Pick<Command, 'kiosk' | 'clerk' | 'at'>,
+  float: number,
+): OpenShift {
+  return { shift, kiosk, clerk, openedAt: at, openedSlot: slot, float, totals: NO_TOTALS };
+}
+
+export function toShiftView(shift: OpenShift): ShiftView {
   const { sold, back, cashIn, cashOut, rounding } = shift.totals;
   return { ...shift, expected: shift.float + sold.cash.cents - back.cash.cents + rounding + cashIn - cashOut, closed: null };
 }

@@ -13,7 +13,7 @@ import { governsFrom, type MembershipEntry, type Snapshot, type SnapshotPart, to
 import type { Bootstrap, ConfigurationEntry, Value } from '../log/values';
 import { Admissions } from './admissions';
 import { Clerks } from './clerks';
-import { admit, checkAtGate, type Scanned } from './commands/admit';
+import { admit } from './commands/admit';
 import { buy } from './commands/buy';
 import { change } from './commands/change';
 import { clerk } from './commands/clerk';
@@ -57,6 +57,13 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
 
 function findHandler({ op }: Command): CommandHandler<Command> {
   return HANDLERS[op];
+}
+
+/** If the command reports what a kiosk has executed offline, returns the client's original request. Otherwise it returns null. */
+function offlineRequest(command: Command): Command | null {
+  if (!('offline' in command) || command.offline === undefined) return null;
+  const { offline: requestId, ...rest } = command;
+  return { ...rest, requestId };
 }
 
 /** Returns a text that is equal for two commands if they ask for the same thing, whoever issued them, where and when. */
@@ -168,6 +175,12 @@ export class Tickets implements State {
     return this.membership.at(-1)?.members.some((member) => member.incarnation === incarnation) === true;
   }
 
+  /** The owner is the incarnation that was the member with the id of the sale's kiosk when the sale entered the log. */
+  findOwner({ own, slot, kiosk }: Sale): string | null {
+    const members = own ? this.membership.findLast((entry) => entry.slot <= slot)!.members : [];
+    return members.find((member) => member.kiosk === kiosk)?.incarnation ?? null;
+  }
+
   /** Version of the commands that the log may contain. */
   get commandsVersion(): number {
     return this.version;
@@ -187,9 +200,10 @@ export class Tickets implements State {
     return this.time;
   }
 
-  /** When the log next needs an entry with the time, so that sales or a hold can end. It is in ms since 1970, or null if never. */
+  /** When the log next needs an entry with the time, so that sales, a hold or a recall can end. It is in ms since 1970, or null if never. */
   get deadline(): number | null {
-    return this.inventory.deadline;
+    const next = Math.min(this.inventory.deadline, this.reserves.findDeadline(this.time));
+    return Number.isFinite(next) ? next : null;
   }
 
   /** The state hash after the last applied slot. */
@@ -257,11 +271,6 @@ export class Tickets implements State {
   /** The event with this index, with all categories that it ever had. */
   event(index: number): PoolSpec {
     return this.inventory.pools[index]!.spec;
-  }
-
-  /** Whether somebody would be let in with a ticket. */
-  checkAtGate(ticket: Scanned): ReturnType<typeof checkAtGate> {
-    return checkAtGate(this, ticket);
   }
 
   /** The sale made by a request; null if it was not sold. */
@@ -354,9 +363,23 @@ export class Tickets implements State {
     if (command.op === 'lend' || command.op === 'settle') return this.applyCommand(command, slot, index);
     const known = this.requests.lookup(command, slot);
     if (known !== null) return { ...known, duplicate: true };
+    const request = offlineRequest(command);
+    if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? expired(command) : this.applyCommand(command, slot, index);
     // A sale needs no stored result, because `lookup` finds it among the sales. `lent` is not final: the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.requests.add(slot, command, result);
+    return result;
+  }
+
+  /**
+   * Applies a command that its kiosk has executed offline, with the time of that execution. The kiosk may have sent the client's request
+   * before it went offline. That attempt and the report share one result, whichever of them comes first.
+   */
+  private applyReport(report: Command, request: Command, slot: Slot, index: number): CommandResult {
+    const known = this.requests.lookup(request, slot);
+    const result = known?.ok ? { ...known, duplicate: true as const } : findHandler(report).apply(this, report, slot, index);
+    if (known === null) this.requests.add(slot, request, result);
+    this.requests.add(slot, report, result);
     return result;
   }
 
@@ -372,7 +395,7 @@ export class Tickets implements State {
   }
 
   private isExpired(command: Command): boolean {
-    return this.slot > command.issued + EXPIRY_SLOTS;
+    return this.slot > command.issued + EXPIRY_SLOTS && !('offline' in command);
   }
 }
 

@@ -35,7 +35,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     onDone();
     if (moves) toast(messages.shift.moved[step](formatMoney(cents, view.site.currency)));
   };
-  if (isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
+  if (moves && isOffline(view) && !busy && error === null) return <OfflineDialog title={texts.title} onClose={onClose} />;
   return (
     <Dialog title={texts.title} onClose={onClose}>
       <p>{texts.text}</p>

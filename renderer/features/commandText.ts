@@ -94,7 +94,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
 
 /** Describes what a command asked for. */
 export function describeCommand<O extends Op>(command: CommandView<O>, terms: SiteTerms): string {
-  return COMMAND_TEXTS[command.op].request(command, terms);
+  const text = COMMAND_TEXTS[command.op].request(command, terms);
+  return command.offline === undefined ? text : `${text} (${messages.reserve.offline})`;
 }
 
 /** Describes the result of a command that succeeded. */

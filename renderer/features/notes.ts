@@ -3,13 +3,18 @@ import type { Note } from '../../shared/domain/reserves';
 /** The kinds of notes by importance; the most important has the lowest number. */
 const RANK: Readonly<Record<Note['kind'], number>> = {
   sold_twice: 0,
+  admitted_twice: 0,
+  admitted_invalid: 0,
   event_lost: 1,
   repeated: 2,
   request_cancelled: 3,
   event_cancelled: 4,
-  shift_closed: 5,
-  price_changed: 6,
-  replaced: 7,
+  event_closed: 5,
+  quota_exceeded: 6,
+  clerk_disabled: 7,
+  shift_closed: 8,
+  price_changed: 9,
+  replaced: 10,
 };
 
 /** Whether a manager has to act on a note. */

@@ -32,7 +32,8 @@ export function ClerkMenu({ view: { session }, onShift, onSettings, onClose }: C
   );
   const texts = messages.clerkMenu;
   const signedIn = session.state === 'signed_in';
-  const shift = session.shift === null ? texts.noShift : texts.shift(session.shift.shift);
+  const shift =
+    session.shift === null ? texts.noShift : session.shift.shift === 0 ? messages.reserve.shift : texts.shift(session.shift.shift);
   return (
     <Dialog title={signedIn && session.clerk !== null ? session.clerk.name : texts.title} onClose={onClose}>
       <div className="menu flex-column">

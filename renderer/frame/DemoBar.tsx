@@ -1,10 +1,11 @@
-import { CirclePlus, type LucideIcon, RotateCw, ScrollText, Ticket, Zap } from 'lucide-react';
-import { useState } from 'react';
+import { CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
+import { type MouseEventHandler, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isMember } from '../features/members';
 import { toast } from '../features/Toast';
+import { singleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import type { Screen } from './screens';
@@ -23,7 +24,7 @@ export function firstScreen(kiosk: number): Screen {
   return (windowMode() === 'demo' && STEPS[kiosk - 1]?.screen) || 'sell';
 }
 
-/** The demo's bar of things to try: buy, show, add a kiosk, crash one and restart it. */
+/** The demo's bar of things to try: buy, show, add a kiosk, unplug or crash one, and bring it back. */
 export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: Screen; onScreen: (screen: Screen) => void }) {
   const [crashing, setCrashing] = useState(false);
   const down = view.kiosks.find((kiosk) => isMember(kiosk) && !kiosk.linked);
@@ -39,6 +40,13 @@ export function DemoBar({ view, screen, onScreen }: { view: KioskView; screen: S
           onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onScreen(step.screen))}
         />
       ))}
+      {windowMode() === 'demo' && (
+        <Step
+          icon={view.unplugged ? Plug : Unplug}
+          {...(view.unplugged ? demo.plugIn : demo.unplug)}
+          onClick={singleTap(() => notify('setCable', view.unplugged ? 'in' : 'out'))}
+        />
+      )}
       <Step icon={Zap} {...demo.crash} onClick={() => setCrashing(true)} />
       {windowMode() === 'demo' && (
         <Step
@@ -64,7 +72,7 @@ interface StepProps {
   readonly hint: string;
   readonly current?: boolean;
   /** Without it, the step is disabled. */
-  readonly onClick: (() => void) | undefined;
+  readonly onClick: MouseEventHandler | undefined;
 }
 
 function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {

@@ -72,7 +72,13 @@ export function Header({ view, left, notices, onOpenMessages, onSetUp, onShift }
           <UserRound aria-hidden="true" />
           <span className="clerk-chip-text flex-column">
             <strong>{clerk.name}</strong>
-            <span>{shift === null ? messages.clerkMenu.noShift : messages.clerkMenu.shift(shift.shift)}</span>
+            <span>
+              {shift === null
+                ? messages.clerkMenu.noShift
+                : shift.shift === 0
+                  ? messages.reserve.shift
+                  : messages.clerkMenu.shift(shift.shift)}
+            </span>
           </span>
         </button>
       ) : (

@@ -14,7 +14,7 @@ import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Segmented } from '../ui/fields';
-import { formatTime } from '../ui/format';
+import { capitalize, formatTime } from '../ui/format';
 import { GateEvents, useGateEvents } from './GateEvents';
 import { isUndoable, ResponseVerdict, Verdict, verdictTitle, verdictTone } from './Verdict';
 
@@ -135,6 +135,7 @@ export function GateScreen({ view }: { view: KioskView }) {
             {messages.gate.undo}
           </Button>
           <DelayedScans />
+          <OfflineScans view={view} />
           <h3>{messages.gate.earlier}</h3>
           {earlier.length === 0 && <p className="empty">{messages.gate.earlierNone}</p>}
           <ul>
@@ -152,6 +153,23 @@ export function GateScreen({ view }: { view: KioskView }) {
       </div>
       {action.approval}
     </div>
+  );
+}
+
+/** How many scans this gate has not reported, and the tickets that offline gates should not have admitted. */
+function OfflineScans({ view }: { view: KioskView }) {
+  const scans = view.reserve?.scans ?? 0;
+  const conflicts = view.warnings.filter(({ code }) => code.startsWith('note_admitted_')).map((one) => messages.formatMessage(one));
+  return (
+    <>
+      {scans > 0 && <p className="dialog-warning">{messages.reserve.scansToReport(scans)}</p>}
+      {conflicts.length > 0 && <h3>{messages.reserve.conflicts}</h3>}
+      {conflicts.map((text) => (
+        <p key={text} className="gate-row gate-row-warn" data-testid="gate-conflict">
+          {capitalize(text)}
+        </p>
+      ))}
+    </>
   );
 }
 

@@ -81,7 +81,8 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
     if (response.op !== 'admit' && response.op !== 'verify') return null;
     const event = findName(view.events, response.event);
     const unknown = response.op === 'verify' && response.checked === 'signature' ? { detail: messages.gate.signatureText } : {};
-    const detail = response.unreported ? { detail: messages.reserve.atGate } : unknown;
+    const offline = response.op === 'admit' && response.offline ? { detail: messages.reserve.gateOffline } : unknown;
+    const detail = response.unreported ? { detail: messages.reserve.atGate } : offline;
     const check = response.check === null || tone === 'wait' ? {} : { check: messages.gate.checkId(response.check) };
     return <Verdict tone={tone} title={title} text={messages.gate.ticket(response.number, event, response.sale)} {...check} {...detail} />;
   }
@@ -97,8 +98,7 @@ export function ResponseVerdict({ response, view }: { readonly response: Respons
     );
   const error = refusalError(response);
   const earlier = response.first ?? response.undone;
-  const hint = response.op === 'admit' && response.reason === 'no_majority' ? { detail: messages.reserve.verifyInstead } : {};
-  if (earlier === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} {...hint} />;
+  if (earlier === undefined) return <Verdict tone={tone} title={title} text={<ErrorText error={error} />} />;
   const { at, kiosk, clerk } = earlier;
   const name = findName(view.session.clerks, clerk);
   const describe = response.first === undefined ? messages.gate.undone : messages.gate.first;

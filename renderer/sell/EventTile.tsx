@@ -2,6 +2,7 @@ import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import type { EventState } from '../../shared/domain/events';
 import { eventPhase } from '../../shared/domain/eventTimes';
 import { siteTime } from '../api/clock';
+import { windowMode } from '../api/queries';
 import { canBeSold, type Stock, stockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
@@ -35,6 +36,9 @@ export function EventTile({ event, timeZone, offline, away, selected, onSelect }
           {stock === 'low' && <TriangleAlert aria-hidden="true" />}
           {stockText(event, stock, offline)}
         </span>
+        {windowMode() === 'demo' && !offline && event.lent !== undefined && (
+          <span className="event-away">{messages.reserve.tryOffline}</span>
+        )}
         {away !== null && <span className="event-away">{away}</span>}
         <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
       </span>

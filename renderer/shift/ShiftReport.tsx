@@ -135,6 +135,7 @@ export function openedText({ clerk, kiosk, openedAt }: ShiftView, view: KioskVie
 }
 
 function reportTitle({ closed, shift }: ShiftView): string {
+  if (shift === 0) return messages.reserve.shift;
   return closed === null ? messages.shift.x(shift) : messages.shift.z(closed.z);
 }
 
@@ -159,7 +160,7 @@ function useUnreportedCash({ reserve, site }: KioskView, shift: number): number 
   const sales = useQueries({ queries: (reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
   if (sales.some(({ isSuccess }) => !isSuccess)) return null;
   return sales.reduce(
-    (sum, { data }) => sum + (data?.shift === shift ? computeTakings(data.payment, data.total, site.currency).cash : 0),
+    (sum, { data }) => sum + (data && (data.shift ?? 0) === shift ? computeTakings(data.payment, data.total, site.currency).cash : 0),
     0,
   );
 }

@@ -5,6 +5,7 @@ import { ROOT, readJson } from '../setup/paths.mjs';
 /** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
 
 const EXAMPLE = path.join(ROOT, 'examples', 'ucsb-soccer', 'site.json');
+const DEMO_KEEP = 10;
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
@@ -26,7 +27,9 @@ export function seasonFrom(now) {
 export function seasonFile() {
   const file = path.join(ROOT, 'out', 'season.json');
   const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, JSON.stringify({ ...readJson(EXAMPLE), events: seasonFrom(Date.now()) }, null, 2));
+  // The demo opens on the first event, which shows plain Multi-Paxos. The second one sells offline.
+  const events = seasonFrom(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_KEEP } : event));
+  writeFileSync(draft, JSON.stringify({ ...readJson(EXAMPLE), events }, null, 2));
   renameSync(draft, file);
   return file;
 }

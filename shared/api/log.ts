@@ -8,9 +8,10 @@ type Op = Command['op'];
 
 type PublicFields<O extends Op, Part extends 'command' | 'result'> = Readonly<ReturnType<Extract<KnownLogged, { op: O }>['view'][Part]>>;
 
-/** A command without its secrets. This is a discriminated union over `op`. */
+/** A command without its secrets. This is a discriminated union over `op`. If it was executed offline, `offline` is its request id. */
 export type CommandView<O extends Op = Op> = {
-  [K in O]: Readonly<Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'approver' | 'at'> & { op: K }> & PublicFields<K, 'command'>;
+  [K in O]: Readonly<Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'approver' | 'at'> & { op: K; offline?: string | undefined }> &
+    PublicFields<K, 'command'>;
 }[O];
 
 /** The result of a command that succeeded. */
@@ -48,7 +49,16 @@ export interface LogEntryView {
 export function commandView(command: Command): CommandView {
   const { op, requestId, kiosk, clerk, approver, at } = command;
   const fields = findLoggedDefinition(op).view.command(command as never);
-  return { requestId, kiosk, clerk, ...(approver !== undefined && { approver }), at, op, ...fields } as CommandView;
+  return {
+    requestId,
+    kiosk,
+    clerk,
+    ...(approver !== undefined && { approver }),
+    at,
+    op,
+    ...('offline' in command && { offline: command.offline }),
+    ...fields,
+  } as CommandView;
 }
 
 /** Returns the public form of a command and its result. */

@@ -49,6 +49,8 @@ export interface Refusal {
   readonly event?: string;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where that happened. */
   readonly undone?: ReversalStamp;
+  /** The kiosk has decided by its ledger, without asking the log. */
+  readonly offline?: true;
 }
 
 /** The final response to a request. */

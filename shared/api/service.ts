@@ -93,7 +93,9 @@ export interface KioskView {
   readonly warnings: readonly LocalizedMessage[];
   /** The reserves of all kiosks, according to this kiosk's log. */
   readonly reserves: readonly ReserveView[];
-  /** Null if this kiosk has never asked for a reserve. */
+  /** The demo has cut this kiosk's links. */
+  readonly unplugged: boolean;
+  /** Null if this kiosk has never asked for a reserve or worked offline. */
   readonly reserve: OwnReserve | null;
 }
 

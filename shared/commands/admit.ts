@@ -4,7 +4,7 @@ import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { codeSchema, commandFields, requestFields } from './fields';
+import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
 import { ParseError, parseGateOption, parseRequestOptions, parseTicketCode, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const op = z.literal('admit');
@@ -26,6 +26,7 @@ const request = z.strictObject({
 const command = z.strictObject({
   op,
   ...commandFields,
+  ...offlineFields,
   action: actionSchema,
   manager,
   sale: saleIdSchema,
@@ -81,8 +82,8 @@ export const admit = {
       ...parseRequestOptions(options),
     };
   },
-  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported }: ResponseTo<AdmitResult>) =>
-    `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${inside} inside (${requestId})`,
+  formatResponse: ({ action, number, event, sale, check, inside, requestId, unreported, offline }: ResponseTo<AdmitResult>) =>
+    `${DONE[action]}${action === 'in' ? checkText(check) : ''}: ticket ${number} of ${event}, sale ${sale}${unreported ? ', not yet reported' : ''}; ${offline ? 'decided offline' : `${inside} inside`} (${requestId})`,
   view: logView({
     command: ({ sale, event, number, action }: AdmitCommand) => ({ sale, event, number, change: action }),
     result: ({ sale, number }: AdmitResult) => ({ sale, tickets: [number] }),

@@ -65,6 +65,8 @@ const command = z.strictObject({
   secret: saleSecretSchema.optional(),
   /** The shift whose drawer gets the money. */
   shift: shiftNumberSchema.optional(),
+  /** The kiosk owns the sale: only it may print the originals or cancel. See "Printing" in docs/reserves.md. */
+  own: z.literal(true).optional(),
 });
 
 export type BuyItem = z.infer<typeof itemSchema>;
@@ -122,7 +124,12 @@ export const buy = {
     return `sold ${sold} -> sale ${sale}, total ${plainMoney(total, currency)}${paymentText(payment, total, currency)}, ${remaining} of ${event} left${unreported ? ' in the reserve here' : ''} (${requestId})`;
   },
   view: logView({
-    command: ({ items }: BuyCommand) => ({ n: items.reduce((sum, item) => sum + item.n, 0), event: items[0]!.event, items }),
+    command: ({ items, own }: BuyCommand) => ({
+      n: items.reduce((sum, item) => sum + item.n, 0),
+      event: items[0]!.event,
+      items,
+      ...(own && { own }),
+    }),
     result: ({ sale, items, total, payment, shift }: BuyResult) => ({ sale, ...withTickets(items), total, payment, shift }),
     commandText: ({ items }) => `buy ${items.map((item) => `${item.n} ${item.event}`).join(' + ')}`,
     resultText({ sale, tickets, items }) {

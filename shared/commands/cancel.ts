@@ -5,13 +5,13 @@ import { withTickets } from '../domain/sales';
 import { formatTickets } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, RequiredPermission, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, requestFields } from './fields';
+import { commandFields, ownerFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { quote } from './typedText';
 
 const fields = { op: z.literal('cancel'), target: requestIdSchema };
 const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields });
+const command = z.strictObject({ ...fields, ...commandFields, ...ownerFields });
 
 export type CancelRequest = z.infer<typeof request>;
 export type CancelCommand = z.infer<typeof command>;

@@ -3,7 +3,7 @@ import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = {
   op: z.literal('confirm'),
@@ -13,7 +13,7 @@ const fields = {
   missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
 };
 const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const command = z.strictObject({ ...fields, ...commandFields }).refine(...ticketsOrReceipt);
+const command = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceipt);
 
 export type ConfirmRequest = z.infer<typeof request>;
 export type ConfirmCommand = z.infer<typeof command>;

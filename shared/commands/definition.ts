@@ -74,6 +74,8 @@ export interface Applied<Op extends string> {
   readonly op: Op;
   readonly slot: Slot;
   readonly duplicate?: true;
+  /** The kiosk's ledger has decided, and reports the command later. `slot` is then the last one that the kiosk had applied. */
+  readonly offline?: true;
 }
 
 /** The response to a request, which is derived from the command's result. */

@@ -4,7 +4,7 @@ import { plainMoney } from '../domain/money';
 import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, requestFields } from './fields';
+import { commandFields, recallFields, requestFields } from './fields';
 import {
   NAME_LENGTH_MAX,
   ParseError,
@@ -38,7 +38,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
     starts: changedTime,
     ends: changedTime,
     salesEnd: changedTime,
-    /** It must not be lower than any ticket number that is sold. */
+    /** It must cover the tickets that are sold or held, whatever their numbers. */
     capacity: eventSchema.shape.capacity.optional(),
     reentry: eventSchema.shape.reentry,
     keep: eventSchema.shape.keep,
@@ -61,7 +61,7 @@ export const eventActionSchema = z.discriminatedUnion('kind', [
 
 const fields = { op: z.literal('event'), action: eventActionSchema };
 const request = z.strictObject({ ...fields, ...requestFields });
-const command = z.strictObject({ ...fields, ...commandFields });
+const command = z.strictObject({ ...fields, ...commandFields, ...recallFields });
 
 export type EventAction = z.infer<typeof eventActionSchema>;
 export type EventRequest = z.infer<typeof request>;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { kioskIdSchema, slotSchema } from '../ballot';
+import { incarnationSchema, kioskIdSchema, slotSchema } from '../ballot';
 import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { clerkIdSchema } from '../domain/clerks';
 import { clerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
@@ -48,6 +48,18 @@ export const ticketsOrReceipt = [
 
 /** The text of a ticket's QR code. */
 export const codeSchema = z.string().trim().min(1).max(CODE_LENGTH_MAX);
+
+/** Fields of a command that a kiosk can execute offline and report later. */
+export const offlineFields = {
+  /** Set in such a report: the id of the client's request. The report has an id of its own, and `at` is the time of the execution. */
+  offline: requestIdSchema.optional(),
+};
+
+/** Fields of a command that only the owner of a sale may give without restriction. See "Printing" in docs/reserves.md. */
+export const ownerFields = {
+  /** The incarnation of the kiosk. It is absent if that kiosk's ledger may lack print claims of the sale. */
+  incarnation: incarnationSchema.optional(),
+};
 
 /** Fields of a command that may have to recall reserves. */
 export const recallFields = {

@@ -1,7 +1,8 @@
 import { z } from 'zod';
-import { RESERVES_VERSION } from '../constants';
+import { MAX_KEEP, MAX_RESERVE, OFFLINE_VERSION, RESERVES_VERSION } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
 import { type Numbers, reserveSchema } from '../domain/reserves';
+import { nameIdSchema } from '../domain/site';
 import { numbersText } from '../i18n/reserveText';
 import type { Applied, EntryDefinition } from './definition';
 import { logView } from './definition';
@@ -14,6 +15,11 @@ const command = z.strictObject({
   certificate: reserveSchema.shape.certificate,
   /** The kiosk's newest reserve, or null. A delayed duplicate of the command names an older one, and so lends nothing. */
   after: reserveIdSchema.nullable(),
+  /** How many numbers of each event it asks for. It may still hold its last reserve. Absent before version 3, when the log decided. */
+  wanted: z
+    .array(z.strictObject({ event: nameIdSchema, n: z.int().min(1).max(MAX_KEEP) }))
+    .max(MAX_RESERVE)
+    .optional(),
 });
 
 export type LendCommand = z.infer<typeof command>;
@@ -29,7 +35,7 @@ export const lend = {
   op: 'lend',
   notDone: 'changed',
   command,
-  since: () => RESERVES_VERSION,
+  since: ({ wanted }: LendCommand) => (wanted === undefined ? RESERVES_VERSION : OFFLINE_VERSION),
   view: logView({
     command: (_: LendCommand) => ({}),
     result: ({ reserve, lent }: LendResult) => ({ ...(reserve !== null && { reserve }), lent }),

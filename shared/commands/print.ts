@@ -3,11 +3,11 @@ import { saleIdSchema } from '../domain/ids';
 import { copiesText } from '../i18n/ticketText';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
+import { commandFields, offlineFields, ownerFields, paperFields, requestFields, ticketsOrReceipt } from './fields';
 
 const fields = { op: z.literal('print'), sale: saleIdSchema, ...paperFields };
 const request = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceipt);
-const command = z.strictObject({ ...fields, ...commandFields }).refine(...ticketsOrReceipt);
+const command = z.strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields }).refine(...ticketsOrReceipt);
 
 export type PrintRequest = z.infer<typeof request>;
 export type PrintCommand = z.infer<typeof command>;
@@ -19,8 +19,8 @@ export interface PrintResult extends Applied<'print'> {
 export type PrintResponse = ResponseTo<PrintResult>;
 
 /**
- * Claims tickets or a receipt for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, and later
- * ones are for copies. Only the print queue issues this command.
+ * Claims tickets or a receipt for printing. Nothing is printed without a claim. The first claim of a ticket is for the original, if it
+ * comes from the kiosk that sold it. All others are for copies. Only the print queue issues this command.
  */
 export const print = {
   op: 'print',

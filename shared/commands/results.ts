@@ -59,4 +59,6 @@ export type CommandResult =
       /** For `wrong_event`: the event on the ticket. */
       readonly event?: string;
       readonly duplicate?: true;
+      /** The kiosk's ledger has refused it, not the log. */
+      readonly offline?: true;
     };

@@ -43,7 +43,7 @@ export interface SettleResult extends Applied<'settle'>, Report {
   readonly freed: readonly Numbers[];
 }
 
-/** Reports the offline sales of a closed reserve, and returns its unsold numbers. It is never refused. */
+/** Reports the offline sales of a reserve, and returns its unsold numbers once it is closed. It is never refused. */
 export const settle = {
   op: 'settle',
   notDone: 'changed',

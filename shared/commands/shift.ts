@@ -6,7 +6,7 @@ import { centsSchema } from '../domain/payment';
 import type { DrawerCount } from '../domain/shifts';
 import type { Applied, LoggedDefinition, ResponseTo } from './definition';
 import { logView } from './definition';
-import { commandFields, requestFields } from './fields';
+import { commandFields, offlineFields, requestFields } from './fields';
 import {
   ParseError,
   parseAmount,
@@ -36,12 +36,13 @@ const actionSchema = <Shift extends z.ZodType>(shift: Shift) =>
 const op = z.literal('shift');
 /** By default for the clerk's open shift at this kiosk. */
 const request = z.strictObject({ op, action: actionSchema(shiftNumberSchema.optional()), ...requestFields });
-const command = z.strictObject({ op, ...commandFields, action: actionSchema(shiftNumberSchema) });
+const command = z.strictObject({ op, ...commandFields, ...offlineFields, action: actionSchema(shiftNumberSchema) });
 
 export type ShiftRequest = z.infer<typeof request>;
 export type ShiftCommand = z.infer<typeof command>;
 export type ShiftAction = ShiftCommand['action'];
 export interface ShiftResult extends Applied<'shift'> {
+  /** A shift that was opened offline has the number 0 until it is reported. */
   readonly shift: number;
   /** Cash that should be in the drawer now. */
   readonly expected: number;
@@ -89,7 +90,7 @@ export const shift = {
     }
   },
   formatResponse: ({ shift: number, expected, closed, requestId }: ShiftResponse, currency) =>
-    `shift ${number}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
+    `shift ${number || 'opened offline'}: ${closed === undefined ? `${plainMoney(expected, currency)} in the drawer` : countedText(closed, currency)} (${requestId})`,
   view: logView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
     result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),

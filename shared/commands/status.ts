@@ -41,7 +41,7 @@ export interface StatusResponse {
   readonly warnings: readonly string[];
   /** The reserves according to this kiosk's log; absent if there are none. */
   readonly reserves?: readonly ReserveView[];
-  /** Absent if this kiosk has never asked for a reserve. */
+  /** Absent if this kiosk has never asked for a reserve or worked offline. */
   readonly reserve?: OwnReserve;
 }
 
@@ -67,6 +67,7 @@ export const status = {
     else if (response.notSelling !== null) lines.push(`not selling: ${response.notSelling}`);
     lines.push(...reserves.map(reserveLine));
     if (reserve?.unreported.length) lines.push(`sales not yet reported: ${reserve.unreported.length}`);
+    if (reserve?.scans) lines.push(`scans not yet reported: ${reserve.scans}`);
     for (const lost of response.lost) lines.push(`kiosk ${lost} has lost its data, and has no vote until: change readmit ${lost}`);
     for (const warning of response.warnings) lines.push(`warning: ${warning}`);
     return lines.join('\n');

@@ -37,7 +37,7 @@ export const reserveSchema = z.strictObject({
 export type Reserve = z.infer<typeof reserveSchema>;
 
 /** The print claims and confirmations of a sale. Tickets are in the order of its items. */
-const marksSchema = z.strictObject({
+export const marksSchema = z.strictObject({
   claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
   confirmed: z.array(z.boolean()).max(MAX_TICKETS_PER_BUY),
   receipts: z.int().min(0),
@@ -72,6 +72,8 @@ export const reserveSaleSchema = z.strictObject({
   marks: marksSchema,
   /** Set if the request had already been sent when the kiosk went offline. If that attempt was chosen, the report cancels it. */
   gaveUp: z.literal(true).optional(),
+  /** The kiosk owns the sale, and reports its print claims separately. Absent before version 3. */
+  own: z.literal(true).optional(),
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
 
@@ -80,70 +82,22 @@ export function askedItems({ items }: ReserveSale): { event: string; category: s
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
 }
 
-/** A record of the ledger, in which a kiosk writes what it does with its reserves. Records are only appended and never deleted. */
-export const ledgerRecordSchema = z.discriminatedUnion('t', [
-  /** Written before the first `lend`, so that a kiosk with a reserve always has a ledger. `uid` is the site's. */
-  z.strictObject({ t: z.literal('begun'), uid: z.string() }),
-  /** Everything is settled and there is nothing to borrow. The kiosk does not sell offline until it has written `begun` again. */
-  z.strictObject({ t: z.literal('ended') }),
-  z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema }),
-  /** A print claim with its result (`copies`), or a confirmation. `marks` is the sale's state afterwards. */
-  z.strictObject({
-    t: z.literal('page'),
-    requestId: requestIdSchema,
-    sale: saleIdSchema,
-    copies: z.array(z.int().min(0)).optional(),
-    marks: marksSchema,
-  }),
-  /** This reserve can no longer be used to sell or print. */
-  z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
-  /** Records may be missing before this one. Every reserve that is not closed is lost: the kiosk neither sells nor frees its numbers. */
-  z.strictObject({ t: z.literal('lost') }),
-  /** This reserve was requested after the last `lost`, so the ledger is complete for it and for all later ones. */
-  z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
-]);
-export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
-
-/** What a starting kiosk finds of its ledger. */
-export interface FoundLedger {
-  readonly records: readonly LedgerRecord[];
-  /** The value of the counter outside the data folder, or null if there is none. */
-  readonly counted: number | null;
-  /** False if the data folder is a copy. */
-  readonly original: boolean;
-  /** True if the high-water mark confirms that the journal is complete. */
-  readonly journalIsCurrent: boolean;
-}
-
-/** Why a ledger may lack sales, and what the kiosk loses by that. */
-export interface LedgerFault {
-  /** A phrase that completes the sentence "the ledger ...". */
-  readonly reason: string;
-  /** With `reserve`, the kiosk appends a `lost` record and keeps its vote. With `folder`, it quarantines all of its data. */
-  readonly loses: 'reserve' | 'folder';
-}
-
-/** Checks a ledger against its counter. Returns null if the ledger can be trusted. */
-export function ledgerFault({ records, counted, original, journalIsCurrent }: FoundLedger): LedgerFault | null {
-  // This proves that the folder has lost data. It takes precedence over the journal's high-water mark, which is not synced.
-  if (records.length < (counted ?? 0)) return { reason: 'lacks records that were written to it', loses: 'folder' };
-  if (records.length === 0) return null;
-  const loses = journalIsCurrent ? 'reserve' : 'folder';
-  // A folder without a reserve may be moved to another disk.
-  if (!original && records.at(-1)?.t !== 'ended') return { reason: 'is a copy', loses };
-  return counted === null ? { reason: 'has no counter outside the data folder', loses } : null;
-}
-
 const sale = saleIdSchema;
+const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
+const scannedFields = { sale, event: nameIdSchema, number: z.int().min(1), scan: scanSchema };
 
-/** A conflict or change that was found when an offline sale was reported. `describeNote` makes a message of it. */
+/** A conflict or change that was found when an offline sale or scan was reported. `describeNote` makes a message of it. */
 const noteSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('sold_twice'), sale, other: sale, event: nameIdSchema, number: numberSchema }),
   /** The same request also made another sale. `replaced` means that the other was this kiosk's abandoned attempt, and is now cancelled. */
   z.strictObject({ kind: z.enum(['repeated', 'replaced']), sale, other: sale }),
-  z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed']), sale }),
+  z.strictObject({ kind: z.enum(['request_cancelled', 'price_changed', 'shift_closed', 'clerk_disabled']), sale }),
   /** `event_lost` means that a recovery has lost the event, so the sale can't be recorded. */
-  z.strictObject({ kind: z.enum(['event_cancelled', 'event_lost']), sale, event: nameIdSchema }),
+  z.strictObject({ kind: z.enum(['event_cancelled', 'event_closed', 'event_lost', 'quota_exceeded']), sale, event: nameIdSchema }),
+  /** An offline gate admitted a ticket with `scan`, although the log has admitted it with `otherScan`. */
+  z.strictObject({ kind: z.literal('admitted_twice'), ...scannedFields, otherScan: scanSchema }),
+  /** An offline gate admitted a ticket that was refunded, or that is invalid for another reason. */
+  z.strictObject({ kind: z.literal('admitted_invalid'), ...scannedFields }),
 ]);
 export type Note = z.infer<typeof noteSchema>;
 
@@ -175,7 +129,7 @@ export interface ReserveView {
   readonly items: readonly Numbers[];
 }
 
-/** What a kiosk knows of its own reserve. */
+/** What a kiosk knows of its own reserve and ledger. */
 export interface OwnReserve {
   /** True if the kiosk can't reach a leader and sells from its reserve. */
   readonly alone: boolean;
@@ -183,6 +137,8 @@ export interface OwnReserve {
   readonly left: readonly { readonly event: string; readonly n: number }[];
   /** Its sales that the log does not have yet, oldest first. */
   readonly unreported: readonly string[];
+  /** How many scans at its gate the log does not have yet. */
+  readonly scans: number;
   /** Its last report since it started; null for none. */
   readonly reported: { readonly reserve: string; readonly sales: number; readonly notes: readonly Note[] } | null;
 }

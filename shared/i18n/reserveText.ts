@@ -4,8 +4,9 @@ import { ticketRanges } from './ticketText';
 
 // This file imports no schemas, because the page loads it at start-up.
 
-/** A note as a message for people. */
-export function describeNote(note: Note): LocalizedMessage {
+/** A note as a message for people. The notes about scans give times, in this zone. */
+export function describeNote(note: Note, timeZone = 'UTC'): LocalizedMessage {
+  const time = ({ at }: { at: number }) => new Date(at).toLocaleTimeString('en-GB', { timeZone });
   switch (note.kind) {
     case 'sold_twice':
       return localized('note_sold_twice', note.number, note.event, note.sale, note.other);
@@ -21,6 +22,18 @@ export function describeNote(note: Note): LocalizedMessage {
       return localized('note_shift_closed', note.sale);
     case 'event_cancelled':
       return localized('note_event_cancelled', note.sale, note.event);
+    case 'event_closed':
+      return localized('note_event_closed', note.sale, note.event);
+    case 'quota_exceeded':
+      return localized('note_quota_exceeded', note.sale, note.event);
+    case 'clerk_disabled':
+      return localized('note_clerk_disabled', note.sale);
+    case 'admitted_twice': {
+      const [first, second] = note.scan.at < note.otherScan.at ? [note.scan, note.otherScan] : [note.otherScan, note.scan];
+      return localized('note_admitted_twice', note.number, note.event, note.sale, first.kiosk, time(first), second.kiosk, time(second));
+    }
+    case 'admitted_invalid':
+      return localized('note_admitted_invalid', note.number, note.event, note.sale, note.scan.kiosk, time(note.scan));
     case 'event_lost':
       return localized('note_event_lost', note.sale, note.event);
   }

@@ -111,7 +111,7 @@ const BAD: readonly (readonly [Code | ReserveCode, string, Change])[] = [
   ['wrong-response', 'another kiosk', { line: sold(2, OFFLINE, true) }],
   ['wrong-result', 'a report replaces a sale of another kiosk', { givenUp: buy(2, GIVEN_UP) }],
   ['wrong-result', 'a report replaces a sale of another request', { givenUp: buy(1, { ...GIVEN_UP, requestId: 'x' }) }],
-  ['printed-and-replaced', 'a printed sale', { line: printed('r', GIVEN_UP, 0) }],
+  ['printed-and-cancelled', 'a printed sale', { line: printed('r', GIVEN_UP, 0) }],
   ['two-originals', 'a claim is forgotten', { line: printed('r', OFFLINE, 0) }],
   ['wrong-result', 'not enough, although the reserves have enough', { recall: refuse('b', 5, 'not_enough') }],
   ['wrong-result', 'sold out, although some tickets are left', { recall: refuse('b', 6, 'sold_out') }],

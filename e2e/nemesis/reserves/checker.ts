@@ -3,13 +3,13 @@ import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { EventSpec } from '../../../shared/domain/site';
 import { Findings } from '../findings';
-import { type BuyAttempt, type HistoryLine, listAttempts, type PrintAttempt } from '../history';
+import { type BuyAttempt, type HistoryLine, listAttempts } from '../history';
 import { compareDumps, type Dump, type LoggedCommand } from '../logs';
 import { Replay } from '../replay';
-import { checkShows } from '../responses';
+import { checkPrints, checkShows } from '../responses';
 
 /** The violations that only a run with reserves can have. */
-export type ReserveCode = 'sold-offline-twice' | 'printed-and-replaced' | 'two-originals' | 'unsold' | 'idle-offline' | 'no-recall';
+export type ReserveCode = 'sold-offline-twice' | 'unsold' | 'idle-offline' | 'no-recall';
 
 /**
  * Checks a run with reserves that ended with the first event sold out. The log must agree with the reference model, and every response must
@@ -28,7 +28,7 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
   const refused = listRefused('sold_out', 'not_enough');
   for (const buy of buys) checkBuy(buy, model, refused, findings);
   checkRequests(buys, model, findings);
-  const originals = checkPrints(listAttempts(history, 'print'), model, findings);
+  const originals = checkPrints(listAttempts(history, 'print'), replay, findings);
   checkShows(listAttempts(history, 'show'), entries, replay, findings);
   const firstSales = checkCuts(history, findings);
   const { sold } = model.events.get(id)!;
@@ -54,8 +54,8 @@ export function check(history: readonly HistoryLine[], dumps: readonly Dump[], e
 }
 
 /**
- * Rebuilds a command from its public form, for the model. The public form of a report lacks the print claims that were made offline, so
- * prints are skipped here and left to `checkPrints`.
+ * Rebuilds a command from its public form, for the model. The public form of a print lacks its tickets, so prints are skipped
+ * here and left to `checkPrints`.
  * @param price the price of a ticket, in cents
  */
 function toCommand(logged: LoggedCommand, price: number): Command | null {
@@ -107,23 +107,6 @@ function checkRequests(buys: readonly BuyAttempt[], model: Model, findings: Find
     if (offline.has(key)) findings.add('sold-offline-twice', `kiosk ${sale.kiosk} sold ${sale.requestId} twice`, offline.get(key), sale);
     offline.set(key, sale);
   }
-}
-
-/** Checks that no ticket has two originals, counting the retries of a claim as one. Returns the number of originals. */
-function checkPrints(prints: readonly PrintAttempt[], model: Model, findings: Findings<ReserveCode>): number {
-  const originals = new Map<number, PrintAttempt>();
-  for (const attempt of prints) {
-    const { call, outcome } = attempt;
-    if (outcome.kind !== 'ok') continue;
-    if (model.sales.get(call.sale)?.status === 'cancelled')
-      findings.add('printed-and-replaced', `sale ${call.sale} is both printed and replaced`, attempt);
-    for (const { number } of call.tickets.filter((_, place) => outcome.answer.copies[place] === 0)) {
-      const first = originals.get(number) ?? attempt;
-      if (first.call.requestId !== call.requestId) findings.add('two-originals', `ticket ${number} has two originals`, first, attempt);
-      originals.set(number, first);
-    }
-  }
-  return originals.size;
 }
 
 /** Checks that every kiosk sold each time it was cut off. Returns the times in ms from each cut to the first sale. */

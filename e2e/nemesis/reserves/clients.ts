@@ -12,8 +12,6 @@ export const RESERVED = { event: 'match', category: 'adult', capacity: 30_000, p
 const THINK_MS = [20, 160] as const;
 /** Some requests time out before their kiosk notices that it is cut off. */
 const TIMEOUT_MS = [300, 2_500] as const;
-/** A kiosk that is cut off can't print a sale that is in the log. The queue must not wait long for that. */
-const PRINT_MS = [50, 200] as const;
 const PATIENT_MS = 30_000;
 const RETRY_MS = 40;
 const TRIES_MAX = 4;
@@ -64,8 +62,7 @@ export class Client {
 
   /** Repeats a request, sometimes at another kiosk, until it is answered or the client gives up. */
   private async sendWithRetries(kiosk: KioskId, call: CommandCall, tries = TRIES_MAX): Promise<Attempt> {
-    const [least, most] = call.op === 'print' ? PRINT_MS : TIMEOUT_MS;
-    const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(least, most));
+    const attempt = await this.requester.ask(this.name, kiosk, call, this.random.int(...TIMEOUT_MS));
     if (tries === 1 || (isSettled(attempt) && !this.random.chance(MISSED))) return attempt;
     await pause(RETRY_MS);
     return this.sendWithRetries(this.somewhere(), call, tries - 1);

@@ -15,7 +15,7 @@ export function makeRequests({ soldOffline = false } = {}) {
       submit: (input) => (input.type === 'propose' ? world.proposed.push(input.command.requestId) : world.withdrawn.push(input.requestId)),
       emit: (effect) => effect.type === 'response' && clients[effect.handle]!(effect.outcome),
     },
-    { findResult: ({ requestId }) => world.known.get(requestId) ?? null, wasSoldOffline: () => soldOffline },
+    { findResult: ({ requestId }) => world.known.get(requestId) ?? null, wasServedOffline: () => soldOffline },
   );
   const start = (command: Command, timeoutMs: number) =>
     new Promise<Outcome>((resolve) => requests.start({ type: 'request', handle: clients.push(resolve) - 1, command, timeoutMs }));

@@ -1,6 +1,7 @@
 import { type Command, commandSchema } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
-import type { LedgerRecord } from '../../../shared/domain/reserves';
+import type { LedgerRecord } from '../../log/ledger';
+import { cancelledBy } from '../../tickets';
 import { batch, buy } from '../../tickets/fixtures';
 import { Office } from '../../tickets/testing/office';
 import type { Effect, EngineConfig, EngineDeps, Event } from '../effects';
@@ -25,7 +26,7 @@ export class Rig {
     canPropose: false,
     electing: false,
     clusterTime: 0,
-    isSending: () => true,
+    isSending: (id: string) => this.proposed.some(({ requestId }) => requestId === id),
     view: () => ({ pending: this.pending, peers: [] }),
   };
   readonly config = {
@@ -65,7 +66,11 @@ export class Rig {
         emit: (effect) => this.effects.push(effect),
       },
       ledger,
-      { onInFlight: (id) => this.inFlight.push(id), onLedgerResult: (_command, result) => this.results.push(result) },
+      {
+        onInFlight: (id) => this.inFlight.push(id),
+        onLedgerResult: (_command, result) => this.results.push(result),
+        isBeingCancelled: (id) => this.pending.some((one) => cancelledBy(one) === id),
+      },
       this.guard,
       this.fences,
     );
@@ -110,11 +115,10 @@ export class Rig {
     this.sync();
   }
 
-  /** Reaches a leader, for long enough to begin a report. */
+  /** Reaches a leader. */
   connect(): void {
     this.replica.canPropose = true;
     this.wait(0);
-    this.wait(2_000);
   }
 
   /** Applies a command in the next slot; by default the last one that the escrow proposed. */

@@ -1,6 +1,7 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
 import type { VerifyRequest, VerifyResponse } from '../../../shared/commands/verify';
+import { OPERATOR } from '../../../shared/domain/clerks';
 import type { CodeCheck, TicketCode } from '../../../shared/domain/codes';
 import { dayRange } from '../../../shared/domain/day';
 import type { Gate } from '../../../shared/domain/eventTimes';
@@ -10,7 +11,7 @@ import { reserveOfSale } from '../../tickets';
 import { hasOtherKey, readCode } from '../codes';
 import { type HandlerDeps, refusing, type Submitter } from './submitter';
 
-/** Lets somebody in with a ticket. The log decides whether it is the first time. */
+/** Lets somebody in with a ticket. The log decides whether it is the first time, or the ledger if the kiosk is offline. */
 export async function admit(
   request: AdmitRequest,
   approver: string | undefined,
@@ -44,9 +45,10 @@ export function verify(request: VerifyRequest, deps: HandlerDeps): VerifyRespons
   if (!isKnown && Number(sale.split('.')[0]) <= tickets.applied)
     return { ok: false, op: 'verify', reason: 'unknown_sale', ...messageFields('never_made', sale) };
   const at = deps.engine.siteTime;
-  const known = isKnown ? tickets.checkAtGate({ ...ticket, at, gate: resolveGate(request, deps) }) : null;
-  if (known?.ok === false) return { ...detailed(known, ticket, deps), op: 'verify' };
-  return { ok: true, op: 'verify', sale, event, number, check: null, ...known, checked: isKnown ? 'log' : 'signature' };
+  const known = deps.engine.escrow.ledger.check({ ...ticket, action: 'in', clerk: OPERATOR, at, gate: resolveGate(request, deps) });
+  if (!known.ok && (isKnown || known.reason !== 'unknown_sale')) return { ...detailed(known, ticket, deps), op: 'verify' };
+  const details = known.ok && isKnown ? { check: known.check, ...(known.unreported && { unreported: true as const }) } : { check: null };
+  return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown ? 'log' : 'signature' };
 }
 
 /** Checks the signature, and refuses a stolen kiosk's unreported tickets even before the log knows of the theft. */

@@ -53,6 +53,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printQueue: { roles: PRINT, good: undefined },
   openSales: { roles: PRINT, good: undefined },
   openSaleDetails: { roles: PRINT, good: undefined },
+  setCable: { roles: 'kiosks', good: 'out' },
   startKiosk: { roles: 'kiosks', good: 4 },
 };
 

@@ -18,7 +18,7 @@ describe('an idle site writes nothing', () => {
   it.each([
     [3, 12, 900, 100],
     [5, 40, 300, 500],
-    [5, 40, 10, 3],
+    [5, 40, 14, 3],
     [9, 3, 100, 10],
   ])('with %i kiosks and %i events of %i tickets, keep %i', (kiosks, events, capacity, keep) => {
     const site = season(kiosks, events, capacity, keep);
@@ -30,19 +30,12 @@ describe('an idle site writes nothing', () => {
     expect(site.checker.length).toBe(length);
   });
 
-  it.each(['small', 'large'] as const)('even if every reserve is judged too %s', (size) => {
-    const site = openSite(1, { keep: 10, variant: { corrupt: (tickets) => Object.assign(tickets.reserves, { sizeOf: () => size }) } });
-    checkIdle(site);
-    createEvent(site, 1, 'second', 100, 10);
-    checkIdle(site);
-    expect(reserves(site).open.map(({ items }) => items.length)).toEqual([2, 2, 2]);
-  });
-
-  it('for longer than a recall lasts, while a kiosk is away', () => {
+  it('once a recall has ended, while a kiosk is away', () => {
     const site = season(3, 3, 100, 10);
     site.crash(3);
     expect(awaitResult(site, site.buy(1, 95))).toMatchObject({ reason: 'not_enough' });
-    checkIdle(site, 70_000);
+    checkIdle(site, 20_000);
+    expect(reserves(site).open.map(({ items }) => items.length)).toEqual([3, 3, 3]);
   });
 
   it('when no side has a majority, and a sale is not reported', () => {
@@ -61,7 +54,7 @@ describe('an idle site writes nothing', () => {
 });
 
 it('a sale does not make the kiosks renew full reserves', () => {
-  const site = season(3, 12, 900, 100);
+  const site = season(3, 12, 1_500, 100);
   const before = site.checker.reserves.commands.length;
   for (let sale = 0; sale < 20; sale += 1) awaitResult(site, site.buy(1, 10));
   checkIdle(site);

@@ -28,6 +28,8 @@ describe.each([1, 2, 3])('a kiosk without its ledger counter, seed %i', (seed) =
     const { applied } = site.kiosk(1).tickets;
     site.run(10_000);
     expect(site.kiosk(1).tickets.applied).toBe(applied);
-    expect(escrow(site).lostReserve?.items).toMatchObject([{ tickets: [highest] }]);
+    expect(site.kiosk(1).tickets.reserves.all).toContainEqual(
+      expect.objectContaining({ items: [expect.objectContaining({ tickets: [highest] })] }),
+    );
   });
 });

@@ -2,8 +2,8 @@ import type { Site, SiteOptions } from '../site';
 import { awaitResult, openSite } from './harness';
 
 /**
- * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket.
- * Then the network returns, while kiosk 2 is down.
+ * Kiosk 3 sells two tickets offline, prints the first, and restarts without its ledger's counter. A third customer asks for a ticket,
+ * and the first is printed again. Then the network returns, while kiosk 2 is down.
  * @param ledger an old ledger has only the first sale, without its print claim
  * @returns the site, and the highest number that was sold offline
  */
@@ -28,6 +28,7 @@ export function loseCounter(seed: number, ledger: 'intact' | 'old', options: Par
   site.start(3);
   const third = site.buy(3, 1);
   site.run(3_000);
+  awaitResult(site, site.print(3, first.sale, [first.number]));
 
   site.crash(2);
   site.heal();

@@ -189,18 +189,6 @@ describe.each([1, 2, 3])('reserves, seed %i', (seed) => {
     expect(site.sold(5)).toBe(30);
   });
 
-  it('stay open on a link that comes back for a second at a time', () => {
-    const site = lent(seed);
-    for (let left = 9; left >= 5; left -= 1) {
-      cutOff(site, 3);
-      expect(sell(site, 3)).toMatchObject({ unreported: true, remaining: left });
-      site.heal();
-      site.run(1_000);
-    }
-    reconnect(site, 3);
-    expect(site.sold(1)).toBe(5);
-  });
-
   it('shrink with the pool', () => {
     const site = lent(seed);
     sell(site, 1, 65);

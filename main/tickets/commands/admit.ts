@@ -1,19 +1,23 @@
 import type { AdmitCommand, AdmitResult } from '../../../shared/commands/admit';
 import { MAX_CAPACITY, UNDO_MS } from '../../../shared/constants';
 import { isOnDay } from '../../../shared/domain/eventTimes';
+import type { Note } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
 import type { LastAdmission, TicketKey } from '../admissions';
 import type { Pool } from '../pool';
 import { notLive, type Refused, refunded, refused, unknownSale } from '../refusals';
-import { numbersIn, reserveOfSale } from '../reserves';
+import { numbersIn, parseSaleSlot, reserveOfSale } from '../reserves';
 import type { SaleItem } from '../sales';
 import { findTicketIndex } from '../sales';
 import type { CommandHandler, State } from './handler';
 
 /** A ticket as it was scanned at a gate. */
-export type Scanned = Pick<AdmitCommand, 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at'>;
+export type Scanned = Pick<AdmitCommand, 'action' | 'sale' | 'event' | 'number' | 'secret' | 'gate' | 'at' | 'clerk' | 'manager'>;
 
-interface FoundTicket {
+/** What a gate knows of the last admission with a ticket. */
+type Last = Omit<LastAdmission, 'row'>;
+
+interface FoundTicket<L = LastAdmission> {
   readonly ok: true;
   readonly pool: Pool;
   readonly key: TicketKey;
@@ -21,47 +25,91 @@ interface FoundTicket {
   readonly returned: Refused | null;
   /** The fields that the response to the gate includes. */
   readonly details: Pick<AdmitResult, 'check' | 'unreported'>;
-  readonly last: LastAdmission | null;
+  readonly last: L | null;
 }
 
-/** Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. */
+/**
+ * Admits one person per ticket. If two gates scan the same ticket, the scan that comes first in the log wins. If the other gate was
+ * offline, it has admitted somebody all the same, and that raises an alarm.
+ */
 export const admit: CommandHandler<AdmitCommand> = {
   fingerprint: ({ action, sale, event, number, secret = 0 }) => [action, sale, event, number, secret],
 
   apply(state, command, slot) {
-    const ticket = findTicket(state, command);
-    if (!ticket.ok) return ticket;
-    const { action, sale: id, event, number, kiosk, clerk, at } = command;
-    const { pool, key, returned, details, last } = ticket;
-    if (action === 'in') {
-      const refusal = refusalAtGate(state, ticket, command);
-      if (refusal !== null) return refusal;
-      state.admissions.add(key, { slot, at, kiosk, clerk });
-      pool.inside += 1;
-    } else {
-      if (action === 'out' && pool.spec.reentry !== true)
-        return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
-      // A used ticket that was refunded keeps its number out of sale, so its admission can't be undone. Its holder can still leave.
-      if (action === 'undo' && returned !== null) return returned;
-      if (last?.presence !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
-      if (action === 'undo' && command.manager !== true) {
-        if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
-        // Otherwise a clerk could undo a colleague's scan of a friend's ticket, and take the money back.
-        if (last.admission.clerk !== clerk) return refused('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
-      }
-      if (action === 'out') state.admissions.leave(last);
-      else state.admissions.undo(last);
-      pool.inside -= 1;
+    const { action, sale, event, number, kiosk, clerk, at } = command;
+    const isReport = command.offline !== undefined;
+    const found = findTicket(state, command);
+    const wasAdmittedHere = found.ok && found.last?.admission.kiosk === kiosk;
+    // If the log has refused the scan that is undone, the admission at the other gate stands.
+    if (isReport && action === 'undo' && !wasAdmittedHere && withdrawAlarm(state, command))
+      return refused('admit', 'not_inside', messageFields('not_inside', number, event));
+    const ticket = judge(state, found, command);
+    if (!ticket.ok) {
+      if (isReport && action === 'in') raiseAlarm(state, command, ticket);
+      return ticket;
     }
-    return { ok: true, op: 'admit', action, sale: id, event, number, ...details, inside: pool.inside, slot };
+    const { pool, key, details, last } = ticket;
+    if (action === 'in') state.admissions.add(key, { slot, at, kiosk, clerk });
+    else if (action === 'out') state.admissions.leave(last!);
+    else state.admissions.undo(last!);
+    pool.inside += action === 'in' ? 1 : -1;
+    return { ok: true, op: 'admit', action, sale, event, number, ...details, inside: pool.inside, slot };
   },
 };
 
-/** Checks whether a scan would be admitted, without changing anything. */
-export function checkAtGate(state: State, scanned: Scanned): ({ readonly ok: true } & FoundTicket['details']) | Refused {
-  const ticket = findTicket(state, scanned);
+/**
+ * Decides a scan without changing anything, as a gate does that can't ask the log. A ticket that was sold after the last applied slot is
+ * admitted on the strength of its signature.
+ * @param earlier the scans of this ticket that the applied log does not have, oldest first
+ */
+export function checkAtGate(state: State, scanned: Scanned, earlier: readonly AdmitCommand[]): AdmitResult | Refused {
+  const { action, sale, event, number } = scanned;
+  const isNewer = parseSaleSlot(sale) > state.applied && state.inventory.get(event) !== undefined;
+  const found = isNewer ? unreportedTicket(state, event, number) : findTicket(state, scanned);
+  const ticket = judge<Last>(state, found.ok ? { ...found, last: earlier.reduce(afterScan, found.last) } : found, scanned);
   if (!ticket.ok) return ticket;
-  return refusalAtGate(state, ticket, scanned) ?? { ok: true, ...ticket.details };
+  return { ok: true, op: 'admit', action, sale, event, number, ...ticket.details, inside: ticket.pool.inside, slot: state.applied };
+}
+
+/** Returns the last admission with a ticket after one more scan of it has succeeded. */
+function afterScan(last: Last | null, { action, issued: slot, at, kiosk, clerk }: AdmitCommand): Last | null {
+  if (action === 'in') return { presence: 'in', again: last !== null, admission: { slot, at, kiosk, clerk } };
+  return last !== null && (action === 'out' || last.again) ? { ...last, presence: 'out' } : null;
+}
+
+/** Returns the ticket if the scan is allowed, and otherwise the refusal. */
+function judge<L extends Last>(state: State, ticket: FoundTicket<L> | Refused, scanned: Scanned): FoundTicket<L> | Refused {
+  if (!ticket.ok) return ticket;
+  const { action, event, number, clerk, at, manager } = scanned;
+  const { pool, returned, last } = ticket;
+  if (action === 'in') return refusalAtGate(state, ticket, scanned) ?? ticket;
+  if (action === 'out' && pool.spec.reentry !== true) return refused('admit', 'not_allowed', messageFields('no_reentry', pool.spec.name));
+  // A used ticket that was refunded keeps its number out of sale, so its admission can't be undone. Its holder can still leave.
+  if (action === 'undo' && returned !== null) return returned;
+  if (last?.presence !== 'in') return refused('admit', 'not_inside', messageFields('not_inside', number, event));
+  if (action === 'out' || manager === true) return ticket;
+  if (at - last.admission.at > UNDO_MS) return refused('admit', 'too_late', messageFields('undo_late'));
+  // Otherwise a clerk could undo a colleague's scan of a friend's ticket, and take the money back.
+  return last.admission.clerk === clerk ? ticket : refused('admit', 'too_late', messageFields('undo_other', last.admission.clerk));
+}
+
+/** Tells the manager that an offline gate has admitted somebody whom the log refuses. */
+function raiseAlarm({ reserves, now }: State, { sale, event, number, kiosk, at }: AdmitCommand, { first }: Refused): void {
+  const scanned = { sale, event, number, scan: { kiosk, at } };
+  const note: Note =
+    first === undefined
+      ? { kind: 'admitted_invalid', ...scanned }
+      : { kind: 'admitted_twice', ...scanned, otherScan: { kiosk: first.kiosk, at: first.at } };
+  reserves.alarms.push({ note, at: now });
+}
+
+/** Removes the last alarm about this ticket at this gate. Returns false if there is none. */
+function withdrawAlarm({ reserves: { alarms } }: State, { sale, event, number, kiosk }: AdmitCommand): boolean {
+  const index = alarms.findLastIndex(
+    ({ note }) => 'scan' in note && note.scan.kiosk === kiosk && note.sale === sale && note.event === event && note.number === number,
+  );
+  if (index !== -1) alarms.splice(index, 1);
+  return index !== -1;
 }
 
 /** Looks up a scanned ticket, and refuses it if it was never sold. */
@@ -87,6 +135,11 @@ function findUnreportedTicket(state: State, { sale, event, number }: Scanned): F
   const reserve = state.reserves.get(reserveOfSale(sale));
   if (reserve === undefined || !numbersIn(reserve, event).includes(number)) return unknownSale('admit', sale);
   if (reserve.state === 'stolen') return refused('admit', 'bad_code', messageFields('ticket_of_thief', reserve.kiosk));
+  return unreportedTicket(state, event, number);
+}
+
+/** Returns a ticket whose sale is not in the applied log. Its event must be. */
+function unreportedTicket(state: State, event: string, number: number): FoundTicket {
   const key = unreportedKey(state, event, number);
   const pool = state.inventory.get(event)!;
   return { ok: true, pool, key, returned: null, details: { check: null, unreported: true }, last: state.admissions.find(key) };
@@ -106,7 +159,7 @@ export function wasAdmittedUnreported(state: State, event: string, number: numbe
 }
 
 /** Returns the reason to refuse this ticket at the gate, or null if its holder may enter. */
-function refusalAtGate(state: State, { pool, returned, last }: FoundTicket, { event, number, gate, at }: Scanned): Refused | null {
+function refusalAtGate(state: State, { pool, returned, last }: FoundTicket<Last>, { event, number, gate, at }: Scanned): Refused | null {
   if (returned !== null) return returned;
   const { spec, cancelled } = pool;
   if (cancelled) return refused('admit', 'cancelled', messageFields('event_cancelled', spec.name));

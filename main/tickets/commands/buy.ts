@@ -46,7 +46,7 @@ export const buy: CommandHandler<BuyCommand> = {
     const { currency } = locality!;
     const payment = paymentFor(command, total, currency);
     if ('ok' in payment) return payment;
-    const { requestId, kiosk, clerk, at, shift = null, secret = 0 } = command;
+    const { requestId, kiosk, clerk, at, shift = null, secret = 0, own } = command;
     if (shift !== null && !shifts.isOpen(shift)) return notOpen('buy', shift, shifts.view(shift));
     const recalled = recall(state, command, demands);
     if (recalled !== null) return recalled;
@@ -55,7 +55,8 @@ export const buy: CommandHandler<BuyCommand> = {
       inventory.updateDeadline();
     }
     const items = lines.map((line, i): SaleItem => ({ ...line, tickets: line.pool.take(command.items[i]!.n, line.categoryIndex) }));
-    const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, remaining: items[0]!.pool.left, items };
+    const remaining = items[0]!.pool.left;
+    const sale: NewSale = { requestId, slot, index, kiosk, clerk, at, payment, shift, secret, own, remaining, items };
     sales.add(sale);
     if (shift !== null)
       shifts.count(shift, 'sold', { kind: payment.kind, tickets: countTickets(sale), takings: computeTakings(payment, total, currency) });

@@ -1,11 +1,13 @@
 import type { EventCommand } from '../../../shared/commands/event';
 import type { CommandResult } from '../../../shared/commands/results';
+import { OFFLINE_VERSION } from '../../../shared/constants';
 import { parseTime } from '../../../shared/domain/eventTimes';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { messageFields } from '../../../shared/i18n/messages';
 import { Pool } from '../pool';
 import { refused, unknownCategory, unknownEvent } from '../refusals';
-import type { CommandHandler } from './handler';
+import type { CommandHandler, State } from './handler';
+import { checkAvailability, recall } from './recall';
 
 /** The maximum number of events of a site, including past ones. */
 const MAX_EVENTS = 1_000;
@@ -15,7 +17,9 @@ const MAX_CATEGORIES = 200;
 export const event: CommandHandler<EventCommand> = {
   fingerprint: ({ action }) => [action],
 
-  apply({ inventory, now }, { action }, slot) {
+  apply(state, command, slot) {
+    const { inventory, now } = state;
+    const { action } = command;
     if (action.kind === 'create') {
       const { event } = action;
       if (inventory.get(event.id) !== undefined) return refused('event', 'not_allowed', messageFields('event_exists', event.id));
@@ -40,7 +44,7 @@ export const event: CommandHandler<EventCommand> = {
         pool.close();
         break;
       case 'change': {
-        const refusal = change(pool, action, now);
+        const refusal = checkCapacity(state, command, pool, action.capacity) ?? change(pool, action, now);
         if (refusal !== null) return refusal;
         break;
       }
@@ -52,16 +56,24 @@ export const event: CommandHandler<EventCommand> = {
 
 type EventChange = Extract<EventCommand['action'], { kind: 'change' }>;
 
+/** Returns a refusal unless the capacity covers the tickets that are sold or held. It recalls the reserves if they are in the way. */
+function checkCapacity(state: State, command: EventCommand, pool: Pool, capacity = pool.spec.capacity): CommandResult | null {
+  const demand = { pool, n: pool.spec.capacity - capacity, available: pool.available };
+  const refuse = (least: number, code: 'below_lent' | 'below_sold') =>
+    refused('event', 'not_allowed', messageFields(code, least, pool.spec.name));
+  if (state.commandsVersion < OFFLINE_VERSION) {
+    // Until then, the capacity was also the highest ticket number.
+    const least = Math.max(pool.highestSold, pool.spec.capacity - pool.available);
+    return capacity < least ? refuse(least, pool.lent > 0 ? 'below_lent' : 'below_sold') : null;
+  }
+  const remaining = checkAvailability(state, command, demand)?.remaining;
+  if (remaining === undefined) return recall(state, command, [demand]);
+  return refuse(pool.spec.capacity - remaining, remaining < pool.left ? 'below_lent' : 'below_sold');
+}
+
 /** Applies all changes to an event and returns null, or changes nothing and returns the refusal. */
 function change(pool: Pool, action: EventChange, now: number): CommandResult | null {
   const { name, starts, ends, salesEnd, capacity, categories, prices, quotas } = action;
-  const { minCapacity } = pool;
-  if (capacity !== undefined && capacity < minCapacity)
-    return refused(
-      'event',
-      'not_allowed',
-      pool.lent > 0 ? messageFields('below_lent', minCapacity, pool.spec.name) : messageFields('below_sold', minCapacity, pool.spec.name),
-    );
   const duplicate = findDuplicateId(categories ?? []);
   if (duplicate !== null) return refused('event', 'not_allowed', messageFields('category_twice', duplicate));
   const times = Object.entries({ starts, ends, salesEnd }).filter(([, time]) => time !== undefined);

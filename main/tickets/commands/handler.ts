@@ -7,7 +7,7 @@ import type { Inventory } from '../pool';
 import type { RequestTable } from '../requests';
 import type { Reserves } from '../reserves';
 import type { Reversals } from '../reversals';
-import type { Sales } from '../sales';
+import type { Sale, Sales } from '../sales';
 import type { Shifts } from '../shifts';
 
 /** The tables that commands read and change. */
@@ -16,6 +16,10 @@ export interface State {
   readonly locality: Locality | null;
   /** The log's time, in ms since 1970. It never goes back. */
   readonly now: number;
+  /** The last applied slot, or the one that is being applied. */
+  readonly applied: Slot;
+  /** The version of the commands that the log may contain. */
+  readonly commandsVersion: number;
   readonly sales: Sales;
   readonly reversals: Reversals;
   readonly admissions: Admissions;
@@ -26,6 +30,8 @@ export interface State {
   readonly reserves: Reserves;
   /** Whether this incarnation is in the newest configuration. */
   isMember(incarnation: string): boolean;
+  /** Returns the only incarnation that may print the originals of a sale or cancel it; null if any kiosk may. */
+  findOwner(sale: Sale): string | null;
 }
 
 /** Implements one kind of command in the state machine. */

@@ -5,16 +5,20 @@ import { messageFields } from '../../../shared/i18n/messages';
 import { notLive, refunded, refused, unknownSale } from '../refusals';
 import type { PrintTable } from '../sales';
 import { findTicketIndex } from '../sales';
-import type { CommandHandler } from './handler';
+import type { CommandHandler, State } from './handler';
+
+/** The part of the state that printing uses. The ledger has one of its own. */
+export type PrintState = Pick<State, 'findOwner'> & { readonly sales: PrintTable };
 
 /**
  * Claims tickets or a receipt for printing. Every claim is counted, whether or not the page comes out. Only valid tickets can be claimed,
- * but a receipt can also be printed after a refund.
+ * but a receipt can also be printed after a refund. The originals belong to the sale's owner, which may have claimed them offline.
  */
 export const print = {
   fingerprint: ({ sale, receipt, tickets }) => [sale, receipt === true ? 'receipt' : tickets],
 
-  apply({ sales }: { readonly sales: PrintTable }, { sale: id, receipt, tickets }, slot): CommandResult {
+  apply(state: PrintState, { sale: id, receipt, tickets, incarnation }, slot): CommandResult {
+    const { sales } = state;
     const sale = sales.find(id);
     if (sale === null) return unknownSale('print', id);
     if (receipt === true) return { ok: true, op: 'print', sale: id, copies: [sales.claimReceipt(sale)], slot };
@@ -22,6 +26,9 @@ export const print = {
     const ticketIndexes = tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (ticketIndexes.includes(-1)) return unknownSale('print', id);
     if (ticketIndexes.some((ticketIndex) => sale.returned[ticketIndex])) return refunded('print', sale);
+    const owner = state.findOwner(sale);
+    if (owner !== null && owner !== incarnation)
+      for (const ticketIndex of ticketIndexes) if (sale.claims[ticketIndex] === 0) sales.claim(sale, ticketIndex);
     // Read the sale again for each claim, because one command may name the same ticket twice.
     const copies = ticketIndexes.map((ticketIndex) => sales.claim(sales.find(id)!, ticketIndex));
     return { ok: true, op: 'print', sale: id, copies, slot };
@@ -32,7 +39,7 @@ export const print = {
 export const confirm = {
   fingerprint: ({ sale, receipt, tickets, missing = null }) => [sale, receipt === true ? 'receipt' : tickets, missing],
 
-  apply({ sales }: { readonly sales: PrintTable }, { sale: id, receipt, tickets, missing }, slot): CommandResult {
+  apply({ sales }: Pick<PrintState, 'sales'>, { sale: id, receipt, tickets, missing }, slot): CommandResult {
     const sale = sales.find(id);
     const ticketIndexes = sale === null ? [-1] : tickets.map(({ event, number }) => findTicketIndex(sale, event, number));
     if (sale === null || ticketIndexes.includes(-1)) return unknownSale('confirm', id);

@@ -1,13 +1,14 @@
 import type { Command } from '../../../shared/commands';
+import { OFFLINE_VERSION } from '../../../shared/constants';
 import type { Reserve } from '../../../shared/domain/reserves';
 import { messageFields } from '../../../shared/i18n/messages';
-import type { Pool } from '../pool';
+import { type Pool, RECALL_MS } from '../pool';
 import { type Refused, refused } from '../refusals';
 import { numbersIn } from '../reserves';
 import type { State } from './handler';
 
 /** A command that may have to recall reserves. */
-export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' }>;
+export type Recalling = Extract<Command, { op: 'buy' | 'hold' | 'change' | 'event' }>;
 
 /** A command's demand for `n` tickets of an event, of which `available` can be had without recalling reserves. */
 export interface Demand {
@@ -39,7 +40,8 @@ export function checkAvailability(state: State, { op, without = [] }: Recalling,
 export function recall(state: State, { op }: Recalling, demands: readonly Demand[]): Refused | null {
   const pools = demands.filter(({ n, available }) => n > available).map(({ pool }) => pool);
   if (pools.length === 0) return null;
-  for (const pool of pools) pool.recall(state.now);
+  for (const pool of pools) pool.recall(state.now, state.commandsVersion >= OFFLINE_VERSION ? RECALL_MS : undefined);
+  state.inventory.updateDeadline();
   return lentResult(op, findReservesWith(state, pools));
 }
 

@@ -3,6 +3,8 @@ import type { ImportCommand } from '../../../shared/commands/import';
 import type { LendCommand } from '../../../shared/commands/lend';
 import type { Report, SettleCommand } from '../../../shared/commands/settle';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
+import { OFFLINE_VERSION } from '../../../shared/constants';
+import { salesEndTime } from '../../../shared/domain/eventTimes';
 import { askedItems, type Note, type ReserveSale } from '../../../shared/domain/reserves';
 import { computeTakings } from '../../../shared/domain/takings';
 import { messageFields } from '../../../shared/i18n/messages';
@@ -15,13 +17,13 @@ import { unreportedKey, wasAdmittedUnreported } from './admit';
 import type { CommandHandler, State } from './handler';
 import { cancel, isUsed } from './reversal';
 
-/** Lends a reserve to a kiosk. Only members get one, and each holds at most one at a time. */
+/** Lends a reserve to a kiosk. Only members get one. */
 export const lend: CommandHandler<LendCommand> = {
   fingerprint: ({ incarnation, after }) => [incarnation, after],
   apply(state, command, slot, index) {
     const { reserves, now } = state;
     const { kiosk, incarnation, certificate } = command;
-    const shares = reserves.shares(kiosk, now);
+    const shares = reserves.grant(command, now);
     if (shares.size === 0 || !state.isMember(incarnation) || !reserves.isNext(command))
       return { ok: true, op: 'lend', reserve: null, lent: [], slot };
     const reserve = reserves.lend({ id: `${slot}.${index}`, kiosk, incarnation, certificate, since: now }, shares);
@@ -67,9 +69,11 @@ const ALARMS: ReadonlySet<Note['kind']> = new Set(['sold_twice', 'repeated', 're
 export const settle: CommandHandler<SettleCommand> = {
   fingerprint: ({ reserve }) => [reserve],
   apply(state, command, slot, index) {
-    const reports = command.sales.map((sale) => recordOfflineSale(state, sale, slot, index));
-    const reserve = state.reserves.heldBy(command.incarnation);
-    const ends = command.last && reserve?.id === command.reserve;
+    // If the kiosk was replaced meanwhile, its successor would own the sales without knowing their print claims.
+    const mayOwn = state.isMember(command.incarnation);
+    const reports = command.sales.map((sale) => recordOfflineSale(state, sale.own && !mayOwn ? asPrinted(sale) : sale, slot, index));
+    const reserve = state.reserves.get(command.reserve);
+    const ends = command.last && reserve?.incarnation === command.incarnation;
     const isUnsold = (event: string, number: number) => reserve?.state !== 'stolen' && !wasAdmittedUnreported(state, event, number);
     const freed = ends ? state.reserves.end(reserve, 'settled', isUnsold) : [];
     return {
@@ -155,7 +159,8 @@ function claimRequest(
   // too, it is cancelled here, because a separate `cancel` command could expire.
   const wasGivenUp =
     offlineSale.gaveUp && earlier.kiosk === kiosk && earlier.name === undefined && sameItems(earlier, askedItems(offlineSale));
-  const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now } as const;
+  const incarnation = state.findOwner(earlier) ?? undefined;
+  const command = { op: 'cancel', target: requestId, requestId: spareId, kiosk, clerk, issued: slot, at: state.now, incarnation } as const;
   if (wasGivenUp && cancel.apply(state, command, slot, index).ok) return { requestId, notes: [{ kind: 'replaced', sale, other }] };
   return { requestId: spareId, notes: [{ kind: 'repeated', sale, other }] };
 }
@@ -177,8 +182,8 @@ function claimNumber(state: State, pool: Pool, number: number): Sale | null {
   return other ?? null;
 }
 
-/** What has happened to the events, the prices and the shift of a sale since it was made. */
-function describeChanges({ shifts }: State, sold: Sale): Note[] {
+/** What has happened to the events, the prices, the shift and the clerk of a sale since its kiosk went offline. */
+function describeChanges({ shifts, clerks, commandsVersion }: State, sold: Sale): Note[] {
   const { items, shift } = sold;
   const sale = saleId(sold);
   const cancelled = new Set(items.filter(({ pool }) => pool.cancelled).map(({ pool }) => pool.spec.id));
@@ -186,5 +191,14 @@ function describeChanges({ shifts }: State, sold: Sale): Note[] {
   if (items.some(({ pool, categoryIndex, price }) => pool.spec.categories[categoryIndex]!.price !== price))
     notes.push({ kind: 'price_changed', sale });
   if (shift !== null && !shifts.isOpen(shift)) notes.push({ kind: 'shift_closed', sale });
+  if (commandsVersion < OFFLINE_VERSION) return notes;
+  for (const pool of new Set(items.map((item) => item.pool))) {
+    const event = pool.spec.id;
+    const wasClosed = pool.ended ? sold.at >= (salesEndTime(pool.spec) ?? 0) : !pool.open && !pool.cancelled;
+    if (wasClosed) notes.push({ kind: 'event_closed', sale, event });
+    if (items.some((item) => item.pool === pool && pool.exceedsQuota(item.categoryIndex)))
+      notes.push({ kind: 'quota_exceeded', sale, event });
+  }
+  if (clerks.get(sold.clerk)?.active === false) notes.push({ kind: 'clerk_disabled', sale });
   return notes;
 }

@@ -15,7 +15,7 @@ import type { CommandHandler, State } from './handler';
 
 /**
  * Cancels a request. If the request has not been applied yet, it will be refused whenever it arrives. If it made a sale, the tickets return
- * to the pool, unless they may already have been handed to a customer.
+ * to the pool, unless they may already have been handed to a customer. Only the owner of a sale can know that they were not.
  */
 export const cancel: CommandHandler<CancelCommand> = {
   fingerprint: ({ target }) => [target],
@@ -45,6 +45,9 @@ export const cancel: CommandHandler<CancelCommand> = {
     const ticketIndexes = validTicketIndexes(sale);
     const unseen = sale.receipts === 0 && sale.claims.every((claims, ticketIndex) => claims === 0 && !isUsed(state, sale, ticketIndex));
     if (!unseen) return refused('cancel', 'printed', messageFields('printed', saleId(sale)));
+    const owner = state.findOwner(sale);
+    if (owner !== null && owner !== command.incarnation)
+      return refused('cancel', 'printed', messageFields('may_be_printed', saleId(sale), sale.kiosk));
     const { cash } = computeTakings(sale.payment, totalPrice(sale), locality!.currency);
     if (sale.shift !== null && !state.shifts.hasCash(sale.shift, cash))
       return refused('cancel', 'not_allowed', messageFields('refund_short'));

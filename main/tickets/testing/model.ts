@@ -2,13 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../shared/commands';
 import type { AppliedReason, CommandResult } from '../../../shared/commands/results';
 import type { Report } from '../../../shared/commands/settle';
-import { UNDO_MS } from '../../../shared/constants';
+import { OFFLINE_VERSION, UNDO_MS } from '../../../shared/constants';
 import type { Paid, Payment } from '../../../shared/domain/payment';
 import type { Numbers, ReserveSale } from '../../../shared/domain/reserves';
 import type { SoldItem } from '../../../shared/domain/sales';
 import type { EventSpec } from '../../../shared/domain/site';
 import { canonicalJson } from '../../hash';
 import { commandsIn, type Value } from '../../log/values';
+import { ALPHA } from '../../paxos';
 import { demand } from '../../simulator/violation';
 import { ModelEvent } from './modelEvent';
 
@@ -45,6 +46,8 @@ export interface ModelSale {
   readonly requestId: string;
   readonly kiosk: number;
   readonly offline: boolean;
+  /** The only incarnation that may print its originals or cancel it; undefined if any may. */
+  readonly owner: string | undefined;
   readonly tickets: readonly Ticket[];
   readonly shift: number | null;
   status: 'live' | 'cancelled' | 'void';
@@ -72,12 +75,22 @@ interface Request {
 export class Model {
   readonly events = new Map<string, ModelEvent>();
   readonly sales = new Map<string, ModelSale>();
+  /** The incarnation of each member. */
+  members: Pick<ReadonlyMap<number, string>, 'get'> = new Map();
+  /** The scans that an offline gate has admitted and the log refuses, as "kiosk sale event number". */
+  readonly conflicts: string[] = [];
   private readonly requests = new Map<string, Request>();
   /** The last admission with each ticket, by "sale event number". */
-  private readonly admissions = new Map<string, { event: string; inside: boolean; isReentry: boolean; clerk: string; at: number }>();
+  private readonly admissions = new Map<
+    string,
+    { event: string; inside: boolean; isReentry: boolean; kiosk: number; clerk: string; at: number }
+  >();
   private readonly clerks = new Map<string, { isManager: boolean; active: boolean }>();
   private readonly shifts = new Map<number | null | undefined, { readonly owner: string; open: boolean; cash: number }>();
   private readonly reserves = new Map<string, { readonly kiosk: number; open: boolean }>();
+  private version = 1;
+  /** The first slot in which the members may change again. */
+  private changesFrom = 0;
   /** The smallest coin, in cents. */
   private coin = 1;
   /** The log's time, in ms since 1970. */
@@ -93,6 +106,11 @@ export class Model {
    * @throws Violation at the first difference
    */
   check(slot: number, value: Value, results: readonly CommandResult[]): void {
+    if (value.kind === 'founding' || value.kind === 'version') this.version = Math.max(this.version, value.version ?? 1);
+    if ('members' in value && (value.kind !== 'configuration' || slot >= this.changesFrom)) {
+      this.members = new Map(value.members.map(({ kiosk, incarnation }) => [kiosk, incarnation]));
+      this.changesFrom = value.kind === 'configuration' ? slot + ALPHA : slot;
+    }
     if (value.kind === 'founding') {
       this.coin = value.locality.currency === 'CHF' ? 5 : 1;
       for (const event of value.events) this.events.set(event.id, new ModelEvent(event));
@@ -127,10 +145,14 @@ export class Model {
     if (command.op === 'lend' || command.op === 'settle') return this.run(command, actual);
     const known = this.resultsOf(command).at(-1);
     if (known !== undefined) return { ...known.result, duplicate: true };
-    const result = this.run(command, actual);
-    if (result.reason !== 'lent' && !this.requests.has(command.requestId))
-      this.requests.set(command.requestId, { fingerprint: fingerprint(command), results: [{ ...position, result }] });
-    return { ...result, duplicate: undefined };
+    // The report of an offline command and the client's request take effect only once between them.
+    const requestId = ('offline' in command && command.offline) || command.requestId;
+    const attempt = this.resultsOf({ ...command, requestId }).at(-1)?.result;
+    const result = attempt?.ok ? attempt : this.run(command, actual);
+    for (const id of [command.requestId, requestId])
+      if (result.reason !== 'lent' && !this.requests.has(id))
+        this.requests.set(id, { fingerprint: fingerprint(command), results: [{ ...position, result }] });
+    return { ...result, duplicate: attempt?.ok || undefined };
   }
 
   /** Returns every result that a client may have been given for this command so far, oldest first. It is empty for a new request. */
@@ -163,7 +185,7 @@ export class Model {
       case 'confirm':
         return this.print(command);
       case 'admit':
-        return this.admit(command);
+        return command.offline === undefined ? this.admit(command, this.now) : this.reportScan(command);
       case 'event':
         return this.manageEvent(command);
       case 'clerk':
@@ -214,8 +236,9 @@ export class Model {
       else holds.delete(holdId);
     }
     const id = this.newId();
+    const owner = command.own && this.members.get(kiosk);
     const sold = items.map((item) => ({ ...item, price: this.category(item).price, tickets: this.event(item).sell(item.n, id) }));
-    const sale = this.addSale({ id, requestId, kiosk, offline: false, shift, payment }, sold, this.remaining(this.event(items[0]!)));
+    const sale = this.addSale({ id, requestId, kiosk, offline: false, owner, shift, payment }, sold, this.remaining(this.event(items[0]!)));
     this.requests.set(requestId, { fingerprint: fingerprint(command), results: sale.results, sale });
     return sale.results[0]!.result;
   }
@@ -258,7 +281,7 @@ export class Model {
     return this.succeed({ hold: this.newId(), n: action.n, until: action.until, remaining: this.remaining(event) });
   }
 
-  private cancel({ requestId, target }: Pick<CommandOf<'cancel'>, 'requestId' | 'target'>): Expected {
+  private cancel({ requestId, target, incarnation }: Pick<CommandOf<'cancel'>, 'requestId' | 'target' | 'incarnation'>): Expected {
     if (target === requestId) return refuse('not_allowed');
     const request = this.requests.get(target) ?? { fingerprint: null, results: [{ ...this.position, result: refuse('cancelled') }] };
     this.requests.set(target, request);
@@ -268,6 +291,7 @@ export class Model {
     const { id, tickets, receipt, shift, payment } = sale;
     if (tickets.some(({ returned }) => returned)) return refuse('already_void');
     if (receipt.claims > 0 || tickets.some((ticket) => ticket.claims > 0 || this.isUsed(id, ticket))) return refuse('printed');
+    if (sale.owner !== undefined && sale.owner !== incarnation) return refuse('printed');
     if (!this.addCash(shift, -this.cashPart(payment, totalPrice(tickets)))) return refuse('not_allowed');
     this.takeBack(sale, tickets);
     sale.status = 'cancelled';
@@ -330,7 +354,8 @@ export class Model {
     const pages = command.receipt ? [sale.receipt] : tickets;
     if (command.op === 'print') {
       if (tickets.some(({ returned }) => returned)) return refuse('already_void');
-      // Copy 0 is the original.
+      // Copy 0 is the original, which only the owner gets.
+      if (sale.owner !== undefined && sale.owner !== command.incarnation) for (const ticket of tickets) ticket.claims ||= 1;
       return this.succeed({ sale: sale.id, copies: pages.map((page) => page.claims++) });
     }
     if (tickets.some(({ claims }) => claims === 0)) return refuse('not_allowed');
@@ -339,8 +364,22 @@ export class Model {
     return this.succeed({ sale: sale.id });
   }
 
-  private admit(command: CommandOf<'admit'>): Expected {
-    const { action, sale: id, event, number, gate, clerk, manager } = command;
+  /** Applies a scan that a gate has decided offline. If the log refuses the admission, it is a conflict until that gate undoes it. */
+  private reportScan(command: CommandOf<'admit'>): Expected {
+    const { action, kiosk, sale, event, number, at } = command;
+    const ticket = `${sale} ${event} ${number}`;
+    const conflict = this.conflicts.lastIndexOf(`${kiosk} ${ticket}`);
+    if (action === 'undo' && conflict !== -1 && this.admissions.get(ticket)?.kiosk !== kiosk) {
+      this.conflicts.splice(conflict, 1);
+      return refuse('not_inside');
+    }
+    const result = this.admit(command, at);
+    if (action === 'in' && !result.ok) this.conflicts.push(`${kiosk} ${ticket}`);
+    return result;
+  }
+
+  private admit(command: CommandOf<'admit'>, at: number): Expected {
+    const { action, sale: id, event, number, gate, kiosk, clerk, manager } = command;
     const sale = this.sales.get(id);
     const ticket = sale && findTicket(sale, command);
     // A ticket that was sold offline is valid before its sale is reported.
@@ -354,11 +393,11 @@ export class Model {
       if (status === 'cancelled') return refuse('cancelled');
       if (typeof gate === 'string' && gate !== event) return refuse('wrong_event');
       if (last !== undefined && (last.inside || !reentry)) return refuse('already_used');
-      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, clerk, at: this.now });
+      this.admissions.set(key, { event, inside: true, isReentry: last !== undefined, kiosk, clerk, at });
     } else {
       if (action === 'out' && !reentry) return refuse('not_allowed');
       if (!last?.inside) return refuse('not_inside');
-      if (action === 'undo' && !manager && (this.now - last.at > UNDO_MS || last.clerk !== clerk)) return refuse('too_late');
+      if (action === 'undo' && !manager && (at - last.at > UNDO_MS || last.clerk !== clerk)) return refuse('too_late');
       if (action === 'out' || last.isReentry) last.inside = false;
       else this.admissions.delete(key);
     }
@@ -366,14 +405,21 @@ export class Model {
     return this.succeed({ action, sale: id, event, number, inside, unreported: isUnreported || undefined });
   }
 
-  private manageEvent({ action }: CommandOf<'event'>): Expected {
+  private manageEvent({ action, without }: CommandOf<'event'>): Expected {
     if (action.kind === 'create') {
       if (this.events.has(action.event.id)) return refuse('not_allowed');
       this.events.set(action.event.id, new ModelEvent(action.event));
       return this.succeed({ event: action.event.id });
     }
     const event = this.events.get(action.event);
-    const reason = event === undefined ? 'unknown_event' : event.manage(action, this.now);
+    if (event === undefined) return refuse('unknown_event');
+    const { capacity = event.capacity } = action.kind === 'change' ? action : {};
+    const missing = event.capacity - capacity - event.available();
+    // Before version 3, the capacity was also the highest ticket number.
+    const isOld = this.version < OFFLINE_VERSION;
+    if (isOld && capacity < Math.max(...event.sold.keys(), ...event.lent.keys())) return refuse('not_allowed');
+    if (missing > 0) return refuse(isOld || missing > this.countLent(event, without) ? 'not_allowed' : 'lent');
+    const reason = event.manage(action, this.now);
     return reason === null ? this.succeed({ event: action.event }) : refuse(reason);
   }
 
@@ -418,9 +464,8 @@ export class Model {
         this.event({ event }).lent.set(number, actual.reserve);
       }
     }
-    if (command.op === 'settle' && actual.op === 'settle') this.report(command.sales, actual, 0);
-    // An imported ledger may be older than the printing of its tickets, so they count as printed.
-    if (command.op === 'import' && actual.op === 'import') this.report([command.sale], actual, 1);
+    if (command.op === 'settle' && actual.op === 'settle') this.report(command.sales, actual, command.incarnation);
+    if (command.op === 'import' && actual.op === 'import') this.report([command.sale], actual, null);
     if ('reserve' in command && 'freed' in actual) {
       for (const ticket of listTickets(actual.freed)) {
         const isOwn = this.event(ticket).lent.get(ticket.number) === command.reserve;
@@ -433,8 +478,11 @@ export class Model {
     return { ok: true };
   }
 
-  /** Records offline sales, whatever has happened to their events, quotas and shifts since. */
-  private report(submitted: readonly ReserveSale[], { sales, notes }: Report, minClaims: number): void {
+  /**
+   * Records offline sales, whatever has happened to their events, quotas and shifts since.
+   * @param incarnation the one that reports them; null for an import
+   */
+  private report(submitted: readonly ReserveSale[], { sales, notes }: Report, incarnation: string | null): void {
     for (const logged of sales) {
       const { sale: id, requestId, kiosk, clerk, items, payment, marks, ...rest } = submitted.find(({ sale }) => sale === logged.sale)!;
       demand(!this.sales.has(id), 'reported once', `sale ${id} enters the log twice`);
@@ -450,10 +498,17 @@ export class Model {
       const note = notes.find(({ kind, sale }) => kind === 'replaced' && sale === id);
       if (note?.kind === 'replaced') {
         const isOwn = earlier?.sale?.id === note.other && earlier.sale.kiosk === kiosk && !earlier.sale.offline;
-        demand(isOwn && this.cancel({ requestId: '', target: requestId }).ok, 'replaced', `sale ${id} must not replace sale ${note.other}`);
+        demand(
+          isOwn && this.cancel({ requestId: '', target: requestId, incarnation: earlier.sale?.owner }).ok,
+          'replaced',
+          `sale ${id} must not replace sale ${note.other}`,
+        );
       }
       const shift = this.shifts.get(rest.shift)?.owner === `${kiosk} ${clerk}` ? rest.shift : null;
-      const sale = this.addSale({ id, requestId, kiosk, offline: true, shift, payment }, items, rest.remaining);
+      const owner = rest.own && this.members.get(kiosk) === incarnation ? incarnation : undefined;
+      // The tickets count as printed if their print claims will not be reported.
+      const minClaims = incarnation === null || (rest.own && owner === undefined) ? 1 : 0;
+      const sale = this.addSale({ id, requestId, kiosk, offline: true, owner, shift, payment }, items, rest.remaining);
       demand(matches(logged, { items: toItems(sale.tickets), total: totalPrice(sale.tickets) }), 'reported once', `sale ${id} has changed`);
       for (const [index, ticket] of sale.tickets.entries()) ticket.claims = Math.max(minClaims, marks.claims[index] ?? 0);
       sale.receipt.claims = marks.receipts;

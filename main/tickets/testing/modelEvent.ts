@@ -25,6 +25,8 @@ export class ModelEvent {
   readonly sold = new Map<number, string>();
   /** The reserve that has each lent number. This includes the numbers that stay held back after their reserve has ended. */
   readonly lent = new Map<number, string>();
+  /** The numbers below the highest one that a lower capacity has removed. */
+  private readonly gaps = new Set<number>();
   /** No number below this one is free. It only speeds up the search. */
   private lowest = 1;
 
@@ -43,13 +45,13 @@ export class ModelEvent {
   }
 
   isFree(number: number): boolean {
-    return number >= 1 && number <= this.capacity && !this.sold.has(number) && !this.lent.has(number);
+    return number >= 1 && number <= this.highest && !this.gaps.has(number) && !this.sold.has(number) && !this.lent.has(number);
   }
 
   /** Sells the next `n` free numbers, and returns them in ascending order. */
   sell(n: number, sale: string): number[] {
     while (!this.isFree(this.lowest)) this.lowest += 1;
-    const [first, step] = this.sellsDownward ? [this.capacity, -1] : [this.lowest, 1];
+    const [first, step] = this.sellsDownward ? [this.highest, -1] : [this.lowest, 1];
     const numbers: number[] = [];
     for (let number = first; numbers.length < n; number += step) if (this.isFree(number)) numbers.push(number);
     for (const number of numbers) this.sold.set(number, sale);
@@ -78,11 +80,27 @@ export class ModelEvent {
     return null;
   }
 
+  private get highest(): number {
+    return this.capacity + this.gaps.size;
+  }
+
+  /** A lower capacity removes the highest free numbers. A higher one first brings back the lowest of those. */
+  private resize(capacity: number): void {
+    for (let number = this.highest; this.capacity > capacity; number -= 1) {
+      if (!this.isFree(number)) continue;
+      this.gaps.add(number);
+      this.capacity -= 1;
+    }
+    while (this.gaps.delete(this.highest));
+    for (const number of [...this.gaps].sort((a, b) => a - b).slice(0, capacity - this.capacity)) this.gaps.delete(number);
+    this.capacity = capacity;
+    this.lowest = 1;
+  }
+
   private change(action: Extract<EventAction, { kind: 'change' }>, now: number): AppliedReason | null {
     const { capacity = this.capacity, reentry = this.reentry, prices = [], quotas = [], salesEnd } = action;
-    if (capacity < Math.max(...this.sold.keys(), ...this.lent.keys(), this.capacity - this.available())) return 'not_allowed';
     if ([...prices, ...quotas].some(({ category }) => !this.categories.has(category))) return 'unknown_category';
-    this.capacity = capacity;
+    this.resize(capacity);
     this.reentry = reentry;
     for (const { category, price } of prices) this.categories.get(category)!.price = price;
     for (const { category, quota } of quotas) this.categories.get(category)!.quota = quota ?? Infinity;

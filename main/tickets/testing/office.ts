@@ -1,5 +1,6 @@
 import { commandSchema } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
+import { COMMANDS_VERSION } from '../../../shared/constants';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { Value } from '../../log/values';
 import { batch, bootstrap, buy, event } from '../fixtures';
@@ -17,7 +18,7 @@ export class Office {
   private readonly reserve;
 
   constructor() {
-    this.apply({ ...bootstrap(event('match', 100)), version: 2 });
+    this.apply({ ...bootstrap(event('match', 100)), version: COMMANDS_VERSION });
     this.change({ keep: 10 });
     this.lend(null);
     this.reserve = structuredClone(this.tickets.reserves.get(RESERVE)!);
@@ -52,10 +53,10 @@ export class Office {
   }
 
   sellOffline(id: string, items: string, more: Partial<BuyCommand> = {}): ReserveSale {
-    const sale = this.plan(id, items, more);
-    if ('ok' in sale) throw new Error(sale.message);
-    this.ledger.add({ t: 'sale', sale });
-    return sale;
+    const record = this.plan(id, items, more);
+    if ('ok' in record) throw new Error(record.message);
+    this.ledger.add(record);
+    return record.sale;
   }
 
   settle(sales = this.ledger.unreported()) {

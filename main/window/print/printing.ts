@@ -10,7 +10,7 @@ const FIRST_POLL_MS = 1_000;
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket' | 'owns'>;
   /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
@@ -58,7 +58,8 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     spooler,
     sale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
-    isOffline: () => published.reserve?.alone === true,
+    isOffline: () => published.connection !== 'selling',
+    owns: (sale) => deps.kiosk.owns(sale),
     // A claim names the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, sale) => renderJob(job, sale, pageDeps(deps), job.printer === null ? deps.pdf : document),

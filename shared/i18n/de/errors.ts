@@ -93,7 +93,7 @@ export const errors: Catalogue['errors'] = {
   sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${holders(kiosks, n)}`,
   not_enough_but_lent: (name, left, kiosks, n) => `nur noch ${left} Tickets für ${name} (${holders(kiosks, n)}); wählen Sie weniger`,
   below_lent: (smallest, name) =>
-    `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und Vorräte; um die Vorräte zurückzuholen, setzen Sie den Vorrat auf 0 und schreiben Sie verlorene ab`,
+    `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
   none_left_here: (name) =>
     `dieser Kiosk ist getrennt und hat keine Tickets für ${name} mehr; schicken Sie die Kundschaft zu einem anderen Kiosk`,
   few_left_here: (name, left) => `dieser Kiosk ist getrennt und hat für ${name} nur noch ${left}; wählen Sie weniger`,
@@ -102,7 +102,7 @@ export const errors: Catalogue['errors'] = {
   sale_unreported: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} noch nicht gemeldet; versuchen Sie es erneut, wenn er verbunden ist`,
   only_selling: (notDone) =>
-    `${NOT_DONE[notDone]}: dieser Kiosk ist getrennt und verkauft nur aus seinem Vorrat; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
+    `${NOT_DONE[notDone]}: dieser Kiosk ist getrennt, und dafür wird das Netzwerk gebraucht; versuchen Sie es erneut, wenn das Netzwerk wieder da ist`,
   not_reported_by: (kiosk) =>
     `Kiosk ${kiosk} ist verbunden, hat diesen Verkauf aber nicht gemeldet; scannen Sie in einigen Sekunden erneut und rufen Sie die Leitung, falls es dabei bleibt`,
   sold_alone: (sale) => `das wurde als Verkauf ${sale} aus dem Vorrat verkauft; erstatten Sie diesen Verkauf, wenn der Kiosk verbunden ist`,
@@ -116,14 +116,18 @@ export const errors: Catalogue['errors'] = {
   reserve_lost: (reserve, kiosk) =>
     `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; importieren Sie seine ledger.db, falls vorhanden, und sobald er nie wieder verkaufen kann: write-off ${reserve}`,
   own_reserve_lost: (reserve) =>
-    `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, und verkauft daher nicht ohne Netz; ermitteln Sie die höchste verkaufte Nummer und geben Sie an diesem Kiosk ein: write-off ${reserve}`,
-  own_reserve_held_back: (reserve) =>
-    `dieser Kiosk bekommt keinen neuen Vorrat, solange Nummern aus Vorrat ${reserve} zurückgehalten werden; importieren Sie deren Verkäufe, oder starten Sie ihn mit --rejoin, während alle anderen Kioske laufen`,
+    `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; ermitteln Sie die höchste verkaufte Nummer und geben Sie an diesem Kiosk ein: write-off ${reserve}`,
+  reserve_quotas: (events) =>
+    `die Kioske halten keinen Vorrat für ${events}, weil jede Kategorie ein Kontingent hat, das ein getrennter Kiosk nicht zählen kann; entfernen Sie eines, um ohne Netz zu verkaufen`,
+  reserve_full: (max, events) =>
+    `ein Kiosk hält insgesamt höchstens ${max} Tickets, zuerst für die nächsten Veranstaltungen, und daher weniger oder keine für ${events}; verringern Sie die Vorräte`,
+  link_missing: (kiosk) =>
+    `Kiosk ${kiosk} läuft, hat aber keine Verbindung zu diesem Kiosk, sodass ein weiterer Ausfall den Verkauf stoppen kann; prüfen Sie beide Adressen und Firewalls`,
   ledger_gone: () => 'dieser Kiosk hat einen Vorrat, aber sein Vorratsbuch fehlt: er hat vielleicht Tickets verkauft, die er vergessen hat',
   no_ledger: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts; geben Sie den vollen Pfad einer ledger.db auf dem Rechner dieses Kiosks an`,
-  ledger_in_part: (file, sales) =>
-    `${file} ist beschädigt, und nur ${sales} neue Verkäufe ließen sich lesen und importieren; zählen Sie die übrigen anhand ihrer Tickets, bevor Sie abschreiben`,
+  ledger_in_part: (file, sales, records, lost) =>
+    `${file} ist beschädigt; aus den intakten Einträgen wurden ${sales} neue Verkäufe importiert, aber Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>
@@ -134,6 +138,14 @@ export const errors: Catalogue['errors'] = {
   note_price_changed: (sale) => `der Preis hat sich inzwischen geändert; Verkauf ${sale} behält den bezahlten Preis`,
   note_shift_closed: (sale) => `die Schicht von Verkauf ${sale} wurde inzwischen geschlossen; der Verkauf steht neben ihrem Z-Bericht`,
   note_event_cancelled: (sale, event) => `${event} wurde inzwischen abgesagt; Verkauf ${sale} steht auf der Liste der Erstattungen`,
+  note_event_closed: (sale, event) => `der Verkauf für ${event} wurde inzwischen geschlossen; Verkauf ${sale} ist trotzdem gültig`,
+  note_quota_exceeded: (sale, event) =>
+    `für ${event} wurde inzwischen ein Kontingent gesetzt; Verkauf ${sale} überschreitet es und ist gültig`,
+  note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
+  note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
+    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
+  note_admitted_invalid: (number, event, sale, kiosk, at) =>
+    `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet oder ungültig, aber Kiosk ${kiosk} hat es um ${at} eingelassen, während er getrennt war; informieren Sie die Leitung`,
   note_event_lost: (sale, event) =>
     `Verkauf ${sale} gehört zu ${event}, das bei einer Wiederherstellung verloren ging; legen Sie die Veranstaltung neu an und importieren Sie dann das Vorratsbuch`,
 
@@ -167,6 +179,8 @@ export const errors: Catalogue['errors'] = {
   sale_cancelled: (sale) => `der Verkauf ${sale} wurde abgebrochen; er hat keine Tickets`,
   not_claimed: (sale) => `einige dieser Tickets von Verkauf ${sale} wurden nie gedruckt; bitte drucken`,
   printed: (sale) => `Tickets oder der Beleg des Verkaufs ${sale} sind gedruckt; er lässt sich nur noch erstatten`,
+  may_be_printed: (sale, kiosk) =>
+    `Kiosk ${kiosk} hat Verkauf ${sale} vielleicht ohne Netz gedruckt; brechen Sie ihn an jenem Kiosk ab, oder erstatten Sie ihn`,
   used_before: (number, event, kiosk) => `Ticket ${number} für ${event} wurde schon an Kiosk ${kiosk} entwertet; kein weiterer Einlass`,
   no_reentry: (name) => `für ${name} gibt es keinen Wiedereinlass; die Leitung kann ihn erlauben`,
   not_inside: (number, event) => `mit Ticket ${number} für ${event} ist niemand eingelassen; zuerst den Einlass scannen`,
@@ -212,13 +226,14 @@ export const errors: Catalogue['errors'] = {
   drawer_short: () => 'so viel Bargeld ist nicht in der Kasse; nachzählen oder weniger entnehmen',
   refund_short: () => 'für diese Erstattung ist nicht genug Bargeld in der Kasse; Geld einlegen oder an einer anderen Kasse erstatten',
   shift_elsewhere: (clerk, shift, kiosk) => `${clerk} hat die Schicht ${shift} an Kiosk ${kiosk} offen; zuerst diese schließen`,
+  shift_open_already: (clerk) => `${clerk} hat an diesem Kiosk schon eine Schicht offen; diese verwenden`,
   unknown_shift: (shift) => `die Schicht ${shift} gibt es nicht; bitte eine öffnen`,
   shift_closed: (shift, z) => `die Schicht ${shift} ist geschlossen (Z-Bericht ${z}); eine neue öffnen und erneut versuchen`,
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; eine Kategorie einer vorhandenen verwenden`,
   category_twice: (category) => `die Kategorie ${category} kommt zweimal vor; jede nur einmal nennen`,
-  below_sold: (highest, event) =>
-    `bis Nummer ${highest} sind Tickets für ${event} verkauft oder reserviert; die Gesamtzahl muss mindestens ${highest} betragen`,
+  below_sold: (least, event) =>
+    `${least} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${least} betragen`,
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Kategorien erreicht; eine vorhandene verwenden`,
 
   unable: (undone, why, kiosk) => `${NOT_DONE[undone]}: ${why === null ? 'kein Hauptkiosk ist erreichbar' : notSelling(why, kiosk)}`,

@@ -167,6 +167,8 @@ export const demo: Catalogue['demo'] = {
   log: { name: 'Anzeigen', hint: 'Stand, Protokoll' },
   kiosks: { name: 'Erweitern', hint: 'um einen Kiosk' },
   crash: { name: 'Absturz', hint: 'simulieren' },
+  unplug: { name: 'Trennen', hint: 'vom Netz' },
+  plugIn: { name: 'Verbinden', hint: 'mit dem Netz' },
   how: {
     sell: 'Oben die Anzahl wählen, dann auf „Verkaufen“ tippen.',
     log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',

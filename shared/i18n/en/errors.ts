@@ -112,13 +112,13 @@ export const errors = {
   not_enough_but_lent: (name: string, left: number, kiosks: readonly number[], n: number) =>
     `only ${left} of ${name} left (${holders(kiosks, n)}); choose fewer`,
   below_lent: (smallest: number, name: string) =>
-    `${name} needs at least ${smallest} tickets for what is sold, held or in reserves; to get the reserves back, set the number to keep to 0, and write off lost ones`,
+    `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
   few_left_here: (name: string, left: number) => `this kiosk is cut off and has only ${left} of ${name} left; choose fewer`,
   needs_network: () => 'this kiosk is cut off, and held tickets and categories with a quota need the network; sell other tickets, or wait',
   sale_unreported: (sale: string, kiosk: number) => `kiosk ${kiosk} has not reported sale ${sale} yet; try again when it is connected`,
   only_selling: (notDone: NotDone) =>
-    `${NOT_DONE[notDone]}: this kiosk is cut off, and only sells from its reserve; try again when the network is back`,
+    `${NOT_DONE[notDone]}: this kiosk is cut off, and this needs the network; try again when the network is back`,
   not_reported_by: (kiosk: number) =>
     `kiosk ${kiosk} is connected, but has not reported this sale; scan again in a few seconds, and call a manager if it is still refused`,
   sold_alone: (sale: string) => `this was sold from the reserve as sale ${sale}; refund that sale while this kiosk is connected`,
@@ -132,14 +132,18 @@ export const errors = {
   reserve_lost: (reserve: string, kiosk: number) =>
     `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; import its ledger.db if you have it, and once it can never sell again: write-off ${reserve}`,
   own_reserve_lost: (reserve: string) =>
-    `this kiosk can't be sure what it has sold from its reserve, so it does not sell offline; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
-  own_reserve_held_back: (reserve: string) =>
-    `this kiosk gets no new reserve while numbers of reserve ${reserve} are held back; import their sales, or start it with --rejoin while all other kiosks run`,
+    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${reserve}`,
+  reserve_quotas: (events: string) =>
+    `kiosks keep no reserve of ${events}, because every category has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
+  reserve_full: (max: number, events: string) =>
+    `a kiosk keeps at most ${max} tickets in all, for the next events first, so it keeps fewer or none of ${events}; lower the numbers to keep`,
+  link_missing: (kiosk: number) =>
+    `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
   no_ledger: (file: string) =>
     `${file} is not a readable ledger of this site; give the full path of a ledger.db on the machine of this kiosk`,
-  ledger_in_part: (file: string, sales: number) =>
-    `${file} is damaged, and only ${sales} new sales could be read and imported; count the others by their tickets before you write off`,
+  ledger_in_part: (file: string, sales: number, records: string, lost: string) =>
+    `${file} is damaged; ${sales} new sales were imported from its intact records, but record ${records} can't be read${lost && `, and sale ${lost} is missing`}; check the tickets before you write off`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${other} and ${sale}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
@@ -150,6 +154,13 @@ export const errors = {
   note_price_changed: (sale: string) => `the price has changed meanwhile; sale ${sale} keeps the price that was paid`,
   note_shift_closed: (sale: string) => `the shift of sale ${sale} was closed meanwhile; the sale is listed beside its Z report`,
   note_event_cancelled: (sale: string, event: string) => `${event} was cancelled meanwhile; sale ${sale} is on the list of refunds`,
+  note_event_closed: (sale: string, event: string) => `sales for ${event} were closed meanwhile; sale ${sale} is valid all the same`,
+  note_quota_exceeded: (sale: string, event: string) => `a quota for ${event} was set meanwhile; sale ${sale} exceeds it, and is valid`,
+  note_clerk_disabled: (sale: string) => `the clerk of sale ${sale} was disabled meanwhile; the sale is valid`,
+  note_admitted_twice: (number: number, event: string, sale: string, first: number, firstAt: string, second: number, secondAt: string) =>
+    `ticket ${number} of ${event} (sale ${sale}) was admitted twice while a gate was offline: at kiosk ${first} at ${firstAt}, and at kiosk ${second} at ${secondAt}`,
+  note_admitted_invalid: (number: number, event: string, sale: string, kiosk: number, at: string) =>
+    `ticket ${number} of ${event} (sale ${sale}) is refunded or not valid, but kiosk ${kiosk} admitted it at ${at} while it was offline; a manager should know`,
   note_event_lost: (sale: string, event: string) =>
     `sale ${sale} is for ${event}, which a recovery has lost; create the event again, then import the ledger`,
 
@@ -184,6 +195,8 @@ export const errors = {
   sale_cancelled: (sale: string) => `sale ${sale} was cancelled; it has no tickets`,
   not_claimed: (sale: string) => `some of these tickets of sale ${sale} were never printed; print them`,
   printed: (sale: string) => `tickets or a receipt of sale ${sale} were printed, so it can only be refunded: void ${sale}`,
+  may_be_printed: (sale: string, kiosk: number) =>
+    `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it: void ${sale}`,
   used_before: (number: number, event: string, kiosk: number) =>
     `ticket ${number} of ${event} was already used, at kiosk ${kiosk}; don't admit anybody else`,
   no_reentry: (name: string) => `people who leave ${name} can't come back; a manager can allow it`,
@@ -214,13 +227,13 @@ export const errors = {
   drawer_short: () => 'there is not enough cash in the drawer; count it, or take out less',
   refund_short: () => 'there is not enough cash in the drawer for this refund; put cash in, or refund it at another drawer',
   shift_elsewhere: (clerk: string, shift: number, kiosk: number) => `${clerk} has shift ${shift} open at kiosk ${kiosk}; close it first`,
+  shift_open_already: (clerk: string) => `${clerk} already has a shift open at this kiosk; use that one`,
   unknown_shift: (shift: number) => `there is no shift ${shift}; open one`,
   shift_closed: (shift: number, z: number) => `shift ${shift} was closed (Z report ${z}); open a new one and try again`,
   event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
   events_full: (max: number) => `this site already has the maximum of ${max} events; use a category of an existing one`,
   category_twice: (category: string) => `category ${category} appears twice; list each one once`,
-  below_sold: (highest: number, event: string) =>
-    `tickets up to number ${highest} of ${event} are sold or held; choose a capacity of at least ${highest}`,
+  below_sold: (least: number, event: string) => `${least} tickets of ${event} are sold or held; choose a capacity of at least ${least}`,
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} categories; reuse one of them`,
 
   // Refusals of this kiosk.

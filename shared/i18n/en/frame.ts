@@ -154,6 +154,8 @@ export const demo = {
   log: { name: 'Show', hint: 'state and log' },
   kiosks: { name: 'Add kiosk', hint: 'while selling' },
   crash: { name: 'Crash', hint: 'close window' },
+  unplug: { name: 'Unplug', hint: 'the network' },
+  plugIn: { name: 'Plug in', hint: 'the network' },
   how: {
     sell: 'Choose a quantity above, then press Sell.',
     log: 'The state is at the top, the committed log below it.',

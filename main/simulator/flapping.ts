@@ -1,0 +1,109 @@
+import type { KioskId } from '../../shared/ballot';
+import type { Random } from './random';
+import { createEvent } from './reserveRun';
+import type { ClientRequest, Site } from './site';
+import { demand } from './violation';
+
+const EVENT = 'flapping';
+const KEEP = 10;
+const CUSTOMER_MS = 2_000;
+/** The clerk prints this long after the sale. */
+const PRINT_MS = 1_000;
+/** At least this share of the customers at each kiosk must have a printed ticket after this time. */
+const SERVED = { share: 0.95, withinMs: 3_000 };
+const DOWN_MS = 5_000;
+/** A link is up for two to three seconds. The mesh may need half a second of that to notice. */
+const UP_MS = { min: 1_500, max: 2_500 };
+
+/** Which links come and go: those of a follower, in both directions or in one, those of the leader, or all. */
+export const PATTERNS = ['follower', 'inbound', 'outbound', 'leader', 'all'] as const;
+export type Pattern = (typeof PATTERNS)[number];
+
+/**
+ * Lets links fail silently and return for `ms`, while a customer comes to each member every two seconds.
+ * @returns the share of customers who were served in time, at the kiosk where it is lowest
+ * @throws Violation if that is below 95 %, or if a kiosk is without a reserve at any time
+ */
+export function checkFlapping(site: Site, random: Random, pattern: Pattern, ms: number): number {
+  site.heal();
+  const { members } = site.checker;
+  const ids = members.flatMap(({ kiosk, incarnation }) =>
+    site.kiosk(kiosk).engine?.config.self.incarnation === incarnation ? [kiosk] : [],
+  );
+  const left = (id: KioskId) =>
+    site
+      .kiosk(id)
+      .engine!.escrow.view()
+      ?.left.find(({ event }) => event === EVENT)?.n ?? 0;
+  createEvent(site, ids[0]!, EVENT, 10_000, KEEP);
+  const isReady = site.until(() => ids.every((id) => left(id) === KEEP), 90_000);
+  demand(isReady, 'liveness', 'the kiosks have not borrowed a reserve');
+
+  const end = site.now + ms;
+  const follower = random.pick(ids.filter((id) => id !== site.leader())) ?? ids[0]!;
+  const flap = () => {
+    if (site.now >= end) return;
+    cut(site, pattern, pattern === 'leader' ? (site.leader() ?? follower) : follower);
+    site.later(DOWN_MS, () => site.heal());
+    site.later(DOWN_MS + random.int(UP_MS.min, UP_MS.max), flap);
+  };
+  site.later(random.int(0, CUSTOMER_MS), flap);
+
+  const waiting = new Set<Customer>();
+  const served = new Map(ids.map((id) => [id, 0]));
+  const customers = Math.floor(ms / CUSTOMER_MS);
+  for (const id of ids) {
+    const first = random.int(0, CUSTOMER_MS);
+    for (let nth = 0; nth < customers; nth += 1) site.later(first + nth * CUSTOMER_MS, () => waiting.add(new Customer(site, id)));
+  }
+  site.until(
+    () => {
+      for (const id of ids) demand(left(id) > 0, 'never without a reserve', `kiosk ${id} has nothing to sell offline`);
+      for (const customer of waiting) {
+        if (!customer.hasTicket()) continue;
+        waiting.delete(customer);
+        if (site.now - customer.cameAt <= SERVED.withinMs) served.set(customer.kiosk, served.get(customer.kiosk)! + 1);
+      }
+      return false;
+    },
+    ms + DOWN_MS + SERVED.withinMs,
+  );
+  const share = Math.min(...served.values()) / customers;
+  demand(share >= SERVED.share, 'served in time', `only ${Math.round(100 * share)} % at one kiosk, with the pattern "${pattern}"`);
+  return share;
+}
+
+function cut(site: Site, pattern: Pattern, id: KioskId): void {
+  for (const other of site.kiosks.keys()) {
+    if (pattern === 'all') site.isolate(other);
+    if (other === id || pattern === 'all') continue;
+    if (pattern !== 'outbound') site.cutOneWay(other, id);
+    if (pattern !== 'inbound') site.cutOneWay(id, other);
+  }
+}
+
+/** Buys one ticket, and waits for its original. */
+class Customer {
+  readonly cameAt: number;
+  private request: ClientRequest;
+  private isPrinting = false;
+
+  constructor(
+    private readonly site: Site,
+    readonly kiosk: KioskId,
+  ) {
+    this.cameAt = site.now;
+    this.request = site.submit(kiosk, { op: 'buy', items: [{ event: EVENT, category: 'adult', n: 1 }] });
+  }
+
+  /** Continues with the next step if the last one has ended, and reports whether all are done. */
+  hasTicket(): boolean {
+    const { result } = this.request;
+    if (result?.ok && result.op === 'buy' && !this.isPrinting) {
+      this.isPrinting = true;
+      const tickets = [{ event: EVENT, number: result.items[0]!.tickets[0]! }];
+      this.site.later(PRINT_MS, () => (this.request = this.site.submit(this.kiosk, { op: 'print', sale: result.sale, tickets })));
+    }
+    return result?.ok === true && result.op === 'print' && result.copies[0] === 0;
+  }
+}
