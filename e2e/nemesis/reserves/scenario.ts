@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Random } from '../../../main/simulator/random';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_TICKETS_PER_BUY } from '../../../shared/constants';
@@ -9,6 +10,7 @@ import { now } from '../requester';
 import { type Scenario, type TestSite, until } from '../scenario';
 import { check, soldOffline } from './checker';
 import { Client, RESERVED } from './clients';
+import { GateCheck } from './gates';
 
 const CLIENTS_PER_KIOSK = 2;
 /** Sales that a kiosk must make in each cut, and again after a restart. With more than 25, a report takes two entries. */
@@ -17,8 +19,10 @@ const KILLED = 0.5;
 const DRAINED = 0.3;
 const DRAIN_MS = 300;
 const DISTURBED = 0.5;
-/** Other faults begin within this time after a cut. It includes the report, which is due after two seconds. */
+/** Other faults begin within this time after a cut. It includes the report. */
 const DISTURBED_MS = 3_000;
+/** After a cut, the links return for this long and fail again, up to twice. The shortest times interrupt a refill or a report. */
+const FLAP_MS = [50, 700] as const;
 /** Few enough for one buy, and enough for a reserve at every kiosk. */
 const LAST_TICKETS = 90;
 /** More slots than it takes to sell all reserves. */
@@ -32,6 +36,8 @@ interface Round {
   readonly sales: number;
   /** The cut lasts until the reserves are empty. */
   readonly drained: boolean;
+  /** How long the links are up between further short cuts. */
+  readonly flaps: readonly number[];
   readonly afterwards: readonly PlannedFault[];
 }
 
@@ -46,11 +52,12 @@ export function reservesScenario(random: Random, kiosks: readonly KioskId[], cap
     killed: cut.filter(() => random.chance(KILLED)),
     sales: random.int(...SALES),
     drained: random.chance(DRAINED),
+    flaps: Array.from({ length: random.int(0, 2) }, () => random.int(...FLAP_MS)),
     afterwards: random.chance(DISTURBED) ? otherFaults() : [],
   }));
   return {
-    plan: rounds.flatMap(({ cut, killed, sales, drained, afterwards }) => [
-      `cut off ${cut.join('+')} for ${sales} sales, kill ${killed.join('+') || 'none'}${drained ? ', drain' : ''}`,
+    plan: rounds.flatMap(({ cut, killed, sales, drained, flaps, afterwards }) => [
+      `cut off ${cut.join('+')} for ${sales} sales, kill ${killed.join('+') || 'none'}${drained ? ', drain' : ''}, then up for ${flaps.join('+') || 0} ms`,
       ...afterwards.map((planned) => `  ${describePlannedFault(planned)}`),
     ]),
     async run(site) {
@@ -71,10 +78,22 @@ async function runRounds(site: TestSite, clients: readonly Client[], rounds: rea
   const stop = new AbortController();
   const shopping = Promise.all(clients.map((client) => client.shop(stop.signal)));
   try {
-    for (const round of rounds) {
+    for (const [index, round] of rounds.entries()) {
       await waitForReserves(site, round.cut, RESERVED.keep);
-      await whileCutOff(site, round.cut, () => Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, round))));
+      const gate = await GateCheck.prepare(site, round.cut[0]!, `gate-${index}`);
+      await whileCutOff(site, round.cut, async () => {
+        await gate.admit();
+        await Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, round)));
+        await gate.refuseRepeat();
+      });
+      for (const upMs of round.drained ? [] : round.flaps) {
+        await pause(upMs);
+        await whileCutOff(site, round.cut, () =>
+          Promise.all(round.cut.map((kiosk) => sellOffline(site, kiosk, { ...round, killed: [], sales: 1 }))),
+        );
+      }
       await site.nemesis.run(round.afterwards);
+      await gate.checkReported();
     }
   } finally {
     stop.abort();
