@@ -6,6 +6,7 @@ import { FAILURE_STATUS, runProgram, UsageError } from '../main/cli/command';
 import { ROOT } from './app';
 import { evening, latency, outage } from './compare';
 import { durability } from './durability';
+import { flapping } from './flapping';
 import { growth } from './growth';
 import { defineProgram, type Options } from './options';
 import { drawChart, formatTable, judge, type Row } from './report';
@@ -20,6 +21,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   window: { start: withBaseline(start), click: withBaseline(click), memory, frames, scroll },
   growth: { growth },
   durability: { durability },
+  flapping: { flapping },
 };
 
 async function main(options: Options): Promise<void> {

@@ -27,6 +27,7 @@ Benches and their parts:
               scroll    scrolling a log with --count entries
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
+  flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
 
 The status is 1 if a bound is missed. The figures depend on the machine and its load, so only compare within one run.`;
 

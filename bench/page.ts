@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withTimeout } from '../main/timeout';
-import type { App } from './app';
+import type { App, LaunchOptions } from './app';
 import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
 
@@ -29,8 +29,8 @@ export class Page {
   }
 
   /** Starts a kiosk, and returns its page once it can sell. */
-  static async open(site: Site, kiosk: number): Promise<Page> {
-    const page = new Page(await site.start(kiosk, { switches: ['--remote-debugging-pipe'] }));
+  static async open(site: Site, kiosk: number, options: LaunchOptions = {}): Promise<Page> {
+    const page = new Page(await site.start(kiosk, { ...options, switches: ['--remote-debugging-pipe'] }));
     const { targetInfos } = await page.send<{ targetInfos: { url: string; targetId: string }[] }>('Target.getTargets');
     const { targetId } = targetInfos.find(({ url }) => url.startsWith('app://kiosk/'))!;
     page.sessionId = (await page.send<{ sessionId: string }>('Target.attachToTarget', { targetId, flatten: true })).sessionId;
@@ -54,13 +54,13 @@ export class Page {
     return (await this.send<{ result: { value: T } }>('Runtime.evaluate', params)).result.value;
   }
 
-  async waitFor(selector: string): Promise<void> {
-    await waitFor(selector, () => this.evaluate((wanted) => document.querySelector(wanted) !== null, selector), POLL_MS);
+  async waitFor(selector: string, pollMs = POLL_MS): Promise<void> {
+    await waitFor(selector, () => this.evaluate((wanted) => document.querySelector(wanted) !== null, selector), pollMs);
   }
 
   /** Waits until a button whose text starts with `text` is enabled and not covered, then presses and releases the pointer on it. */
-  async tap(selector: string, text = ''): Promise<void> {
-    const point = await waitFor(`the button ${selector} ${text}`, () => this.evaluate(locateButton, selector, text), POLL_MS);
+  async tap(selector: string, text = '', pollMs = POLL_MS): Promise<void> {
+    const point = await waitFor(`the button ${selector} ${text}`, () => this.evaluate(locateButton, selector, text), pollMs);
     for (const type of ['mousePressed', 'mouseReleased'])
       await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
   }

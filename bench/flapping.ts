@@ -1,0 +1,107 @@
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Hosts } from '../e2e/harness/hosts';
+import type { Options } from './options';
+import { Page, PRINTED } from './page';
+import { quantile, type Row } from './report';
+import { Site } from './site';
+import { progress, waitFor } from './system';
+
+const KEEP = 10;
+const CUSTOMER_MS = 2_000;
+/** The clerk prints this long after the sale. */
+const PRINT_MS = 1_000;
+const SERVED_WITHIN_MS = 3_000;
+const DOWN_MS = 5_000;
+const UP_MS = [2_000, 3_000, 2_500];
+const POLL_MS = 25;
+
+/** For each pattern: whose packets are dropped, and in which of the firewall's chains. */
+const PATTERNS = {
+  "a follower's link": ['follower', ['INPUT', 'OUTPUT']],
+  'packets to a follower': ['follower', ['INPUT']],
+  'packets from a follower': ['follower', ['OUTPUT']],
+  "the leader's link": ['leader', ['INPUT', 'OUTPUT']],
+  'all links': ['all', ['INPUT', 'OUTPUT']],
+} as const;
+
+/** Drops the packets of real kiosks for five seconds at a time, while a clerk at each of them sells and prints in the window. */
+export async function flapping(folder: string, { rounds }: Options): Promise<Row[]> {
+  const site = await Site.create(path.join(folder, 'site'), 3);
+  const hosts = await Hosts.open(site.nodes);
+  if (typeof hosts === 'string') throw new Error(hosts);
+  await site.files.placeOn(hosts);
+  await site.files.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: KEEP })) }));
+  const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk, { wrapper: hosts.on(kiosk) })));
+  // The first sale loads the code for printing.
+  await Promise.all(pages.map(serve));
+  const rows: Row[] = [];
+  for (const [name, pattern] of Object.entries(PATTERNS)) {
+    progress(`dropping ${name}`);
+    const end = performance.now() + rounds * CUSTOMER_MS;
+    const [resumeMs, ...waits] = await Promise.all([
+      flap(site, hosts, pattern, end),
+      ...pages.map((page, index) => serveQueue(page, rounds, (index * CUSTOMER_MS) / pages.length)),
+    ]);
+    const served = waits.map((own) => (100 * own.filter((ms) => ms <= SERVED_WITHIN_MS).length) / rounds);
+    rows.push(
+      { what: `${name}: customers served in 3 s, worst kiosk`, unit: '%', samples: [Math.min(...served)], atLeast: 95 },
+      { what: '  longest wait for a printed ticket', unit: 'ms', samples: [quantile(waits.flat(), 1)] },
+      { what: '  from the return of the link until a leader is reached', unit: 'ms', samples: resumeMs, atMost: 500 },
+    );
+  }
+  for (const kiosk of site.nodes) site.assertPrinted(kiosk, 1 + rounds * Object.keys(PATTERNS).length);
+  await site.kill();
+  await hosts.close();
+  return rows;
+}
+
+/** Cuts and restores links until `end`. Returns the time that the kiosks took to use each restored link. */
+async function flap(site: Site, hosts: Hosts, [whose, chains]: (typeof PATTERNS)[keyof typeof PATTERNS], end: number): Promise<number[]> {
+  const resumeMs: number[] = [];
+  let leader = await site.waitForLeader();
+  const follower = site.nodes.findLast((kiosk) => kiosk !== leader)!;
+  while (performance.now() < end) {
+    const kiosks = whose === 'all' ? site.nodes : [whose === 'leader' ? leader : follower];
+    const firewall = (action: string) =>
+      Promise.all(kiosks.map((id) => hosts.run(id, chains.map((chain) => `iptables -w ${action} ${chain} -j DROP`).join('; '))));
+    await firewall('-A');
+    await sleep(DOWN_MS);
+    await firewall('-D');
+    const upAt = performance.now();
+    const up = sleep(UP_MS[resumeMs.length % UP_MS.length]);
+    const findLeader = async () => {
+      const statuses = await Promise.all(kiosks.map((kiosk) => site.files.status(kiosk)));
+      return statuses.every(({ notSelling }) => notSelling === null) && statuses[0]!.leader;
+    };
+    leader = await waitFor('the link to be used', findLeader, POLL_MS);
+    resumeMs.push(performance.now() - upAt);
+    await up;
+  }
+  return resumeMs;
+}
+
+/** Returns how long each customer waited for the printed ticket, including the time in the queue. */
+async function serveQueue(page: Page, customers: number, firstMs: number): Promise<number[]> {
+  const start = performance.now() + firstMs;
+  const waits: number[] = [];
+  for (let nth = 0; nth < customers; nth += 1) {
+    const cameAt = start + nth * CUSTOMER_MS;
+    await sleep(Math.max(0, cameAt - performance.now()));
+    waits.push((await serve(page)) - cameAt);
+  }
+  return waits;
+}
+
+/** Sells one ticket and prints it. Returns when the window said that it was printed. */
+async function serve(page: Page): Promise<number> {
+  await page.tap('.key', '1', POLL_MS);
+  await page.tap('.sell-button', '', POLL_MS);
+  await page.waitFor('dialog[open]', POLL_MS);
+  await sleep(PRINT_MS);
+  await page.tap('dialog[open] .button-primary', 'Print', POLL_MS);
+  await page.waitFor(PRINTED, POLL_MS);
+  const printedAt = performance.now();
+  await page.tap('dialog[open] button', 'Done', POLL_MS);
+  return printedAt;
+}
