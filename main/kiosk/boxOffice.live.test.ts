@@ -2,7 +2,6 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { encodeTicket as codeAt, saleSecret } from './testing/codes';
 
-/** The commands of a box office's day, as an operator types them at a running kiosk. */
 
 let site: LiveSite;
 beforeEach(async () => {

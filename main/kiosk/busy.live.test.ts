@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 
 const BUSY = 30;
-/** They end by themselves if the test does not end them. */
+/** The busy processes exit after this time, in case the test fails to kill them. */
 const BUSY_SECONDS = 100;
 /** One campaign for each leader, and some that collide. A faulty election once needed 16. */
 const ROUNDS_MAX = 6;

@@ -92,7 +92,7 @@ describe('a site that is lost', () => {
     expect(await site.ask(1, { op: 'recover', site: 'test' })).toMatchObject({ ok: false, reason: 'not_allowed' });
     expect(await site.text(1, 'show')).toMatch(/recovery {2}generation 2 begins, members 1, match up to number 6 not sold again/);
     expect(await operator('audit', site.data(1))).toMatchObject({ status: 0 });
-    // Kept over a restart.
+    // The recovery survives a restart.
     await site.end(1);
     await site.start(1);
     expect(await site.sellsAt(1, 'again')).toEqual([99]);
@@ -124,7 +124,7 @@ describe('a site that is lost', () => {
     for (const kiosk of [1, 2, 3]) await site.sellsAt(kiosk, `first-${kiosk}`);
     await site.end(2);
     await rm(site.data(2), { recursive: true });
-    // It is not reachable, and later never started again.
+    // Kiosk 3 is unreachable during the recovery, so it keeps the old log.
     site.signal(3, 'SIGSTOP');
     await site.expectStatus(1, { majority: false });
     expect(await site.ask(1, { op: 'recover', site: 'test', nothingSince: true })).toMatchObject({ ok: true });

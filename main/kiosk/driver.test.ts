@@ -61,7 +61,7 @@ async function bootstrapped() {
       certificate: () => '',
       isRevoked: () => false,
       isClockEarly: () => false,
-      // This is a file, so nothing can be written in it.
+      // A file in place of a folder makes every write fail.
       dataFolder: import.meta.filename,
       application: (snapshot) => new Tickets(snapshot),
     },
@@ -87,7 +87,7 @@ async function bootstrapped() {
     })
     .toBe('leader');
   const before = applied.length;
-  /** The request ids in each slot since then. */
+  /** Returns the request ids in each slot applied after the bootstrap. */
   const slots = () => applied.slice(before).map(({ value }) => commandsIn(value).map(({ requestId }) => requestId));
   return { driver: made, slots, stops, faults };
 }

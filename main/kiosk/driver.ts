@@ -22,7 +22,6 @@ export interface DriverListener {
   /** Carries the engine's messages to the other kiosks. */
   readonly links: { send(to: KioskId, message: Message): void };
   onEffect(effect: KioskEffect): void;
-  /** All effects of a step have been executed. */
   onStep(): void;
   /** The kiosk has failed, and the engine has halted. This is called at most once. */
   onFault(error: Error): void;
@@ -61,7 +60,7 @@ export class Driver {
     this.clock = this.startClock();
   }
 
-  /** Whether nobody uses the site. */
+  /** Whether the engine is in idle mode, in which it ticks more slowly. */
   get quiet(): boolean {
     return this.tickMs > TICK_MS;
   }

@@ -18,7 +18,6 @@ beforeEach(async () => {
   site = await LiveSite.open();
 });
 
-/** The journal records of a running kiosk. */
 async function journal(kiosk: number): Promise<readonly JournalRecord[]> {
   const { payloads } = scan(await readFile(path.join(site.data(kiosk), 'journal-000001.db')));
   return payloads.flatMap((payload) => (JSON.parse(payload) as { r?: JournalRecord }).r ?? []);
@@ -67,14 +66,14 @@ describe('a sale', () => {
   it('S19: that had left a kiosk before it crashed is reported as unknown until the log has the answer', async () => {
     const [leader, one, two] = await site.byRole('leader');
     for (const kiosk of [leader, two]) site.signal(kiosk, 'SIGSTOP');
-    const lost = site.buy(one, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
+    const inFlight = site.buy(one, 'in-flight', { timeoutMs: 3_000 }).catch(() => null);
     await expect
       .poll(async () => (await journal(one)).some((record) => record.t === 'pending' && record.command.requestId === 'in-flight'))
       .toBe(true);
     await site.end(one);
-    await lost;
+    await inFlight;
     await site.start(one);
-    // Alone it can't know whether the tickets were sold.
+    // Without a majority, the kiosk can't know whether the tickets were sold.
     expect(await site.buy(one, 'in-flight', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'timeout' });
     expect(await site.buy(one, 'another', { timeoutMs: 500 })).toMatchObject({ ok: false, reason: 'no_majority' });
     for (const kiosk of [leader, two]) site.signal(kiosk, 'SIGCONT');
@@ -209,7 +208,7 @@ describe('lost data', () => {
     await expect.poll(async () => (await journal(leader)).some(isAhead)).toBe(true);
     await site.end(lost);
     await writeFile(file, early);
-    // With one of these it would notice the loss itself, or still know its votes.
+    // Delete the high-water mark and the archive, either of which would let the kiosk detect or repair the loss itself.
     await rm(path.join(highWaterMarkFolder(), incarnation));
     await rm(path.join(site.data(lost), 'archive'), { recursive: true });
     await site.start(lost);

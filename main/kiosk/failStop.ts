@@ -2,7 +2,6 @@ import { killSelfAfter } from '../childProcess';
 import type { LogFile } from '../status/logFile';
 import { STOP_KILL_MS } from './timing';
 
-/** Exit status after an internal error. */
 export const FATAL_STATUS = 70;
 
 /** Lines logged before the log file was open. */
@@ -23,7 +22,6 @@ export function attachLogFile(logFile: LogFile): void {
   for (const line of lines) file.write(line);
 }
 
-/** Logs a line with the time. */
 export function log(line: string): void {
   const text = `${new Date().toISOString()} ${withoutSecrets(line)}`;
   process.stderr.write(`${text}\n`);

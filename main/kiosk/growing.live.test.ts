@@ -5,14 +5,13 @@ import { LiveSite, THREE } from '../../e2e/harness/liveSite';
 import { freePorts } from '../../scripts/ports.mjs';
 import { SNAPSHOT_COMMANDS } from './timing';
 
-/** Members change and move while a site of real kiosks sells. */
 
 it('S32: a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellsAt(1, 'first');
   let isOver = false;
-  // Also at learners, which forward requests to the leader. Each request is repeated until it is sold.
+  // Learners sell too, by forwarding to the leader. Each request is retried until it succeeds.
   const sellers = [3, 4, 5].map(async (kiosk) => {
     while (!isOver) await site.sellsAt(kiosk);
   });
@@ -67,7 +66,7 @@ it('a kiosk that has moved is found again, also after restarts that only have it
   await site.startAll([1, 2]);
   await site.sellsAt(1, 'first');
   expect(await site.ask(1, { op: 'add_kiosk', kiosk: 2 })).toMatchObject({ ok: true, members: [1, 2] });
-  // Until a snapshot has replaced the entry with the address of kiosk 2.
+  // Sell until a snapshot has replaced the entry with the address of kiosk 2.
   await site.sellUpTo(1, SNAPSHOT_COMMANDS + 1);
   await expect.poll(() => readdir(path.join(site.data(1), 'snapshot'))).toContainEqual(expect.stringMatching(/^manifest.*\.db$/));
   await site.end(1);
@@ -75,7 +74,7 @@ it('a kiosk that has moved is found again, also after restarts that only have it
   await site.start(1);
   await site.sellsAt(1, 'after-snapshot');
 
-  // It moves while it is off. Kiosk 1 learns the new address only from its call.
+  // Kiosk 2 changes its port while it is down. Kiosk 1 learns the new one only when kiosk 2 dials it.
   await site.end(2);
   await portOf(moved);
   await site.start(2);

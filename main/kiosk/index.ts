@@ -43,13 +43,12 @@ export interface KioskOptions {
   /** Quarantine the data and join as a new kiosk. */
   readonly rejoin: boolean;
   readonly log: (line: string) => void;
-  /** Where metrics are served; null for nowhere. */
+  /** The address at which to serve metrics, or null to disable them. */
   readonly metrics: MetricsAddress | null;
-  /** The data folder is locked, so files may be opened in it. The start waits for the result. */
+  /** Called once the data folder is locked, so that files may be opened in it. The result is awaited. */
   readonly onFolder: (folder: string) => unknown;
-  /** The kiosk exists and can be displayed. It has no links yet and may still fail to start. */
+  /** Called once the kiosk can be displayed. It has no links yet and may still fail to start. */
   readonly onMade?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
-  /** The kiosk has been told to stop. */
   readonly onStopping?: () => void;
 }
 
@@ -87,7 +86,6 @@ export async function startKiosk(options: KioskOptions): Promise<Started> {
 class Kiosk implements DriverListener {
   readonly service: KioskService;
   readonly actions: Actions;
-  /** The clerk at the window, and what that clerk can look up. */
   readonly session: ClerkSession;
   readonly reports: Reports;
   readonly unprinted: UnprintedSales;
@@ -158,7 +156,6 @@ class Kiosk implements DriverListener {
     return writeCode(ticket, this.files.ticketKey, this.engine);
   }
 
-  /** Connects the print queue of the window. */
   printWith(port: Reprint): void {
     this.requests.reprinter.printer = port;
   }
@@ -178,7 +175,6 @@ class Kiosk implements DriverListener {
     this.driver.input({ type: 'slept' });
   }
 
-  /** Cuts all links with other kiosks, or restores them. This is for the demo. */
   setUnplugged(isUnplugged: boolean): Promise<void> {
     return this.links.setUnplugged(isUnplugged);
   }

@@ -21,13 +21,13 @@ import { SNAPSHOT_COMMANDS } from './timing';
 
 /** Number of sales before the first snapshot is due. */
 const LEFT_TO_SNAPSHOT = 16;
-/** A run tests one of this many steps of a restart with a snapshot. */
+/** Each run tests only every nth step of a restart, starting at a random offset. */
 const STRIDE = 12;
 
 /** All calls that may write a record. */
 const APPEND = 'write,pwrite64,writev,pwritev';
 const SEND = 'write,writev,sendmsg';
-/** In the order in which a follower writes a vote and sends it. At the exit of a call nobody has seen its result yet. */
+/** The crash points in the order in which a follower writes and sends a vote. At `exit` the call has run, but has not returned yet. */
 const FOLLOWER_CRASHES: readonly CrashPoint[] = [
   { calls: APPEND, on: 'journal', at: 'enter' },
   { calls: APPEND, on: 'journal', at: 'exit' },
@@ -55,7 +55,7 @@ async function killedInStart(site: DiskSite, step: Pick<Step, 'call' | 'n'>): Pr
   return true;
 }
 
-/** The promise on the disk must not fall. */
+/** Checks that the promised ballot on disk has not decreased, and returns it. */
 async function promisedAtLeast(site: DiskSite, kiosk: number, before: Ballot, when: string): Promise<Ballot> {
   const promised = await site.promised(kiosk);
   expect(compareBallots(promised, before), `the promise has fallen: ${when}`).toBeGreaterThanOrEqual(0);

@@ -37,7 +37,7 @@ it('a site of three machines works despite firewalls, unknown names and old addr
   context.onTestFinished(() => machines.close());
   site.wrapper = (kiosk) => machines.on(kiosk);
   await place((kiosk) => `gate-${kiosk}`);
-  // Only Debian's line for the machine's own name, as before the network is up.
+  // At first each hosts file has only Debian's entry for the machine itself, as before the network is up.
   const hostsFile = (kiosk: number) => path.join(site.folder, `hosts-${kiosk}`);
   const names = (kiosk: number, ...lines: readonly string[]) =>
     writeFile(hostsFile(kiosk), ['127.0.0.1 localhost', ...lines, ''].join('\n'));

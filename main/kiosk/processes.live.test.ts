@@ -152,7 +152,7 @@ describe('the log file', () => {
       secrets.push(line!);
     }
     for (const secret of secrets) expect(text).not.toContain(secret);
-    // Nor in any other file. Files of a running kiosk may disappear meanwhile.
+    // The PIN must not be in any other file either. Stop the kiosk first, because it may delete files while they are read.
     await site.end(1, 'SIGTERM');
     for (const entry of await readdir(site.data(1), { recursive: true, withFileTypes: true }))
       if (entry.isFile()) expect((await readFile(path.join(entry.parentPath, entry.name))).includes(pin), entry.name).toBe(false);
@@ -195,7 +195,7 @@ describe('wrong input', () => {
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/site\.json.*events\[0\]\.capacity/) });
     await writeFile(site.siteFile, '{ "site": ');
     expect(await runKiosk(5)).toMatchObject({ status: 1, stderr: expect.stringMatching(/not valid JSON/) });
-    // Nothing was lost by any of it.
+    // The running kiosks were not affected.
     await writeFile(site.siteFile, JSON.stringify(original));
     expect((await site.client(2, ['buy', '1'])).status).toBe(0);
   });

@@ -5,7 +5,7 @@ import type { Response } from '../../shared/api/responses';
 
 /** Real kiosks on slow and lossy links. The simulator has no TCP. */
 
-/** Each kiosk's link. A round trip crosses it four times. */
+/** `line` is the quality of each kiosk's link. A round trip crosses such a link four times. */
 const NETWORKS: readonly { readonly name: string; readonly line: LinkQuality; readonly from1?: LinkQuality }[] = [
   { name: 'a round trip of 400 ms', line: { delayMs: 100 } },
   { name: 'one of 800 to 1,000 ms', line: { delayMs: 200, jitterMs: 50 } },
@@ -18,7 +18,6 @@ const SALE_MS = 15_000;
 /** One campaign for each leader, and some that collide. */
 const ROUNDS_MAX = 6;
 
-/** Returns a site whose kiosks are linked by a network that can be slowed down. */
 async function openSite(context: TestContext) {
   const network = orSkip(context, await SlowNetwork.open(THREE));
   context.onTestFinished(() => network.close());

@@ -21,7 +21,6 @@ const LATE_CLOCK: LaunchOptions = {
   },
 };
 
-/** Situations that could lead to tickets being sold twice, with real processes. */
 
 /** Starts three kiosks, each on a host that can be cut off. */
 async function openOnHosts(context: TestContext) {
@@ -68,7 +67,6 @@ async function lead(site: LiveSite, kiosk: number): Promise<void> {
     .toBe(kiosk);
 }
 
-/** Checks that each number was sold once. */
 function expectEachOnce(site: LiveSite): void {
   const all = [...site.sold.values()].flat().sort((a, b) => a - b);
   expect(new Set(all).size, `sold twice: ${all.join(' ')}`).toBe(all.length);

@@ -5,7 +5,7 @@ export const SNAPSHOT_SLOTS = 4_096;
 export const SNAPSHOT_COMMANDS = 8_192;
 /** Slots below the snapshot that stay in memory, for kiosks that are a little behind. */
 export const KEPT_SLOTS = 512;
-/** One batch that the disks are writing, and the next one. */
+/** Allows the next batch to be proposed while the disks are writing the previous one. */
 export const BATCHES_IN_FLIGHT = 2;
 /** A data folder that is not open after this time is reported. With a million sales it takes two seconds. */
 export const OPENING_MS = 10_000;
@@ -13,7 +13,6 @@ export const OPENING_MS = 10_000;
 export const RETURN_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_MS = 2_000;
-/** How often `stop` checks whether either has happened. */
 export const STOP_POLL_MS = 20;
 /** Before the hand-over, `stop` waits at most this long for pages that are being printed. */
 export const STOP_PRINTING_MS = 4_000;
@@ -23,7 +22,6 @@ export const STOP_MS = 8_000;
 export const STOP_KILL_MS = 9_000;
 /** A starting kiosk waits at most this long for its earlier process to end. */
 export const ENDING_MS = 5_000;
-/** How often it checks whether that has happened. */
 export const ENDING_POLL_MS = 100;
 /** How often the site file, the certificate and the links with removed kiosks are checked. */
 export const RELOAD_MS = 2_000;

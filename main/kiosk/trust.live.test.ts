@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 
-/** Who can link with a running site, and what other users of the machine can read. */
+/** Tests which machines can link with a running site, and what other local users can read. */
 
 const POLL = { timeout: 40_000, interval: 100 };
 const SLOW = { timeout: 120_000 };
@@ -86,7 +86,7 @@ describe('a stolen kiosk', () => {
 
 describe('other users of the machine', () => {
   it('can neither read the data folder nor use the socket', SLOW, async () => {
-    // With any umask.
+    // The permissions must not depend on the umask.
     const before = process.umask(0);
     await open().finally(() => process.umask(before));
     const readable: string[] = [];

@@ -16,16 +16,16 @@ import { bundle } from './testing/bundle';
 import { keptProgram, keptSite, type RecordedResponses } from './testing/keptRelease';
 import { officeDay } from './testing/officeDay';
 
-/** From the kept release, with the data that it wrote, to the current sources. */
+/** Tests upgrades from the kept release, with the data that it wrote, to the current sources. */
 
 const KIOSKS = [1, 2, 3];
 const NEXT = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest gap between sales while a kiosk restarts. On a busy machine an election takes time. */
 const GAP_MAX_MS = 10_000;
-/** Sales before the update. The gap may also be `CALM_TIMES` as long as the longest one between these. */
+/** The number of baseline sales before the upgrade. A gap of `GAP_MAX_FACTOR` times their longest gap is also accepted. */
 const CALM_SALES = 10;
 const CALM_TIMES = 10;
-/** Between two sales, so that they don't slow down everything else. */
+/** The pause between sales, which keeps them from starving the rest of the test. */
 const PAUSE_MS = 20;
 const UPDATE = /update this kiosk/;
 
@@ -91,7 +91,6 @@ async function start(programs: string, kiosks: readonly number[] = KIOSKS): Prom
   await site.startAll(kiosks);
 }
 
-/** Sold tickets of the match. */
 function sold({ state }: ShowResponse): number {
   return state.events.find(({ id }) => id === 'match')!.sold;
 }

@@ -9,7 +9,6 @@ interface Known extends PeerAddress {
   readonly name: string;
 }
 
-/** Most addresses to try for one kiosk. */
 const ADDRESSES_PER_KIOSK = 4;
 
 /**
@@ -29,7 +28,7 @@ export class Addresses {
     this.fromSite(site);
   }
 
-  /** Returns true if an address is new. Addresses that the file had before don't count. */
+  /** Learns the addresses that have changed since the previous site file. Returns whether any of them is new. */
   fromSite({ kiosks }: SiteFile): boolean {
     const before = this.listed;
     this.listed = kiosks;
@@ -42,17 +41,15 @@ export class Addresses {
     return (value.kind === 'founding' || value.kind === 'configuration') && this.fromMembers(value.members);
   }
 
-  /** Members from the log or from a snapshot. */
   fromMembers(members: readonly Member[]): boolean {
     return members.reduce((changed, member) => this.learn(member) || changed, false);
   }
 
-  /** The address that a kiosk gives itself. */
   fromHello(hello: Hello): boolean {
     return this.learn(hello);
   }
 
-  /** An address from the local network's announcements or from another kiosk. It may be false, so the kiosk there has to prove its identity. */
+  /** Learns an address from mDNS or from another kiosk. It is unverified until the TLS handshake succeeds. */
   fromNetwork(address: PeerAddress): boolean {
     const { kiosk, host, port } = address;
     const before = this.heard.get(kiosk) ?? [];
@@ -61,7 +58,6 @@ export class Addresses {
     return true;
   }
 
-  /** The address in a command that adds or moves a kiosk. */
   fromCommand(command: Command): boolean {
     if (command.op !== 'change' || (command.change.kind !== 'add' && command.change.kind !== 'address')) return false;
     const { kiosk, host, port } = command.change;
@@ -73,7 +69,7 @@ export class Addresses {
     return this.known.get(kiosk)?.[0];
   }
 
-  /** Each kiosk with its newest address. */
+  /** Returns the newest address of each kiosk, ordered by id. */
   all(): readonly Known[] {
     return [...this.known.values()].map(([newest]) => newest!).sort((a, b) => a.kiosk - b.kiosk);
   }
@@ -99,7 +95,6 @@ function isSameAddress(a: PeerAddress, b: PeerAddress): boolean {
   return a.kiosk === b.kiosk && a.host === b.host && a.port === b.port;
 }
 
-/** Whether only this machine can reach the address. */
 export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);
 }

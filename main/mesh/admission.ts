@@ -8,8 +8,8 @@ import { quote } from './refusals';
 export type Admission = { readonly ok: true; readonly hello: Hello } | ({ readonly ok: false } & LinkRefusal);
 
 /**
- * Whether to link with a peer: same protocol version, same site and uid, and the id that its certificate proves. Membership does
- * not matter here; it is checked where votes are counted.
+ * Decides whether to link with a peer. It must have the same protocol version, site and uid, and a certificate for the id that it claims.
+ * Membership is checked elsewhere, where votes are counted.
  */
 export function admit(
   own: Pick<Hello, 'kiosk' | 'site' | 'uid'>,
@@ -24,7 +24,7 @@ export function admit(
       isRevoked: true,
       message: `the certificate of ${name} is revoked: to use that kiosk again, make it a new one where the site was made`,
     };
-  // First of all, since the hello of another version may look different.
+  // Check the protocol version before parsing, because another version's hello may have a different shape.
   const protocol = (value as { readonly protocol?: unknown } | null)?.protocol;
   if (typeof protocol === 'number' && protocol !== PROTOCOL_VERSION) {
     return refused(
@@ -45,12 +45,11 @@ export function admit(
   return { ok: true, hello };
 }
 
-/** In the format of the site file's list of revoked certificates. */
+/** Returns a certificate's serial number in the format of the site file's revocation list. */
 export function readSerial(certificate: PeerCertificate): string {
   return String(certificate.serialNumber).toUpperCase();
 }
 
-/** The name in a certificate. */
 export function commonName(certificate: PeerCertificate): string {
   const name: unknown = certificate.subject?.CN;
   return typeof name === 'string' ? quote(name) : 'a certificate without a name';

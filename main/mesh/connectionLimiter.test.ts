@@ -31,7 +31,7 @@ function gateAt() {
     gate.admit(caller as unknown as Socket);
     return caller;
   };
-  const speak = (caller: Caller) => gate.speaks(caller as unknown as Socket);
+  const speak = (caller: Caller) => gate.startHandshake(caller as unknown as Socket);
   return { gate, clock, floods, call, speak };
 }
 

@@ -1,24 +1,21 @@
 import type { Socket } from 'node:net';
 import { ADDRESSES_MAX, HANDSHAKES_BURST, HANDSHAKES_PER_SECOND, STRANGERS_MAX, STRANGERS_PER_ADDRESS } from './settings';
 
-/** A connection that has not yet shown a certificate of the site. */
+/** A connection that has not presented a site certificate yet. */
 interface Stranger {
   readonly address: string;
   readonly socket: Socket;
-  /** It has sent something and may start a TLS handshake. */
   speaks: boolean;
 }
 
-/** TLS handshakes that an address may start now (a token bucket up to HANDSHAKES_BURST). */
 interface Allowance {
   tokens: number;
   refilledAt: number;
 }
 
 /**
- * Limits connections without a certificate ("strangers"), so that they can't block the kiosks. When all places are taken, the
- * oldest one is closed, silent ones first. Addresses where kiosks of the site are have places of their own. A TLS handshake, the
- * most expensive thing that a stranger can cause, takes a token of its address.
+ * Limits unauthenticated connections, so that a flood can't lock out the kiosks. At the limit the oldest connection is evicted, idle ones
+ * first. The addresses of known kiosks have a separate quota. TLS handshakes are expensive, so they are also rate-limited per address.
  */
 export class ConnectionLimiter {
   private readonly strangers = new Map<string, Stranger>();
@@ -30,20 +27,18 @@ export class ConnectionLimiter {
     private readonly onFlood: (address: string) => void,
   ) {}
 
-  /** Number of strangers. */
   get size(): number {
     return this.strangers.size;
   }
 
-  /** Reserves places for an address of the site. */
+  /** Exempts a kiosk's address from the limit that all unknown addresses share. */
   reserve(address: string): void {
-    const known = plain(address);
-    this.site.delete(known);
-    forgetOldest(this.site);
-    this.site.add(known);
+    const normalized = plain(address);
+this.site.delete(normalized);
+forgetOldest(this.site);
+this.site.add(normalized);
   }
 
-  /** Gives a new connection a place. */
   admit(socket: Socket): void {
     const name = connectionKey(socket);
     const address = peerAddress(socket);
@@ -58,8 +53,8 @@ export class ConnectionLimiter {
     socket.once('close', () => this.strangers.delete(name));
   }
 
-  /** The connection has sent its first bytes. Returns whether it may start a handshake; if not, it is closed. */
-  speaks(socket: Socket): boolean {
+  /** Takes a token for a TLS handshake. If there is none, it closes the connection and returns false. */
+  startHandshake(socket: Socket): boolean {
     const stranger = this.strangers.get(connectionKey(socket));
     if (stranger === undefined) return false;
     const allowance = this.findAllowance(stranger.address);
@@ -73,7 +68,7 @@ export class ConnectionLimiter {
     return true;
   }
 
-  /** The connection belongs to a kiosk of this site: frees its place and returns its token. The socket may be the TLS socket. */
+  /** Stops counting a connection that has presented a valid certificate, and refunds its token. Accepts the TCP or the TLS socket. */
   proved(socket: Socket): void {
     const address = peerAddress(socket);
     this.reserve(address);
@@ -82,7 +77,6 @@ export class ConnectionLimiter {
     this.strangers.delete(connectionKey(socket));
   }
 
-  /** Whether it has not yet shown a certificate of the site. */
   isStranger(socket: Socket): boolean {
     return this.strangers.has(connectionKey(socket));
   }
@@ -114,7 +108,6 @@ function forgetOldest(addresses: Map<string, unknown> | Set<string>): void {
   if (oldest !== undefined && addresses.size >= ADDRESSES_MAX) addresses.delete(oldest);
 }
 
-/** Returns the IP address of the other end of a connection. */
 export function peerAddress({ remoteAddress }: Socket): string {
   return plain(remoteAddress ?? 'unknown');
 }
@@ -124,7 +117,7 @@ function plain(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
 }
 
-/** The same for a TCP socket and for the TLS socket over it. */
+/** Returns a key that is the same for a TCP socket and for the TLS socket that wraps it. */
 function connectionKey(socket: Socket): string {
   return `${peerAddress(socket)} ${socket.remotePort ?? 0}`;
 }

@@ -31,7 +31,7 @@ interface TlsOptions {
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
 }
 
-/** Another kiosk responds at this address. */
+/** The address belongs to a different kiosk than the one that was dialled. */
 class IdentityError extends Error {}
 
 /**
@@ -44,11 +44,10 @@ export class Dialer {
   private probeCount = 0;
   private wasLinked = false;
   private timer: NodeJS.Timeout | null = null;
-  /** Failed calls in a row. */
   private failures = 0;
-  /** Calls in a row that the peer closed right after the TLS handshake. */
+  /** The number of consecutive connections that the peer closed right after the TLS handshake. */
   private hangUps = 0;
-  /** The kiosk's certificate is not valid by this machine's clock. */
+  /** Whether the peer's certificate has expired or is not valid yet, according to the local clock. */
   private isOutOfDate = false;
 
   constructor(
@@ -59,7 +58,7 @@ export class Dialer {
     private readonly tls: () => TlsFiles,
   ) {}
 
-  /** Why it can't link, if waiting or the operator can solve that. */
+  /** The reason why dialling fails, if it is an unknown host name or an out-of-date certificate. */
   get linkError(): LocalizedMessage | null {
     const { kiosk, host } = this.peer;
     if (this.names.isMissing(host)) return localized('name_unknown', kiosk, host);
@@ -77,7 +76,7 @@ export class Dialer {
     this.dialAfter(this.options.hello.kiosk < this.peer.kiosk ? 0 : HIGHER_WAITS_MS);
   }
 
-  /** Stops dialling, because there is a link. If this call has become the link, it belongs to the mesh now. */
+  /** Stops dialling once there is a link. If that link is this dialer's own socket, the mesh takes it over and it stays open. */
   linked(wire: Wire): void {
     if (this.call === wire) this.call = null;
     this.end();
@@ -86,7 +85,6 @@ export class Dialer {
     this.isOutOfDate = false;
   }
 
-  /** Stops dialling. */
   end(): void {
     const { call } = this;
     this.stopTimer();
@@ -113,7 +111,6 @@ export class Dialer {
     this.dialAfter(retryMs * (1 + RECONNECT_JITTER * (2 * Math.random() - 1)));
   }
 
-  /** Ends the call if it has not become a link within this time. */
   private failAfter(ms: number): void {
     this.stopTimer();
     this.timer = setTimeout(() => this.fail(), ms);
@@ -177,10 +174,10 @@ export class Dialer {
     });
     socket.on('connect_error', (error) => {
       if (this.call !== socket) return;
-      // A refusal in words makes the socket inactive; other errors don't.
+      // socket.io deactivates a socket only if the server has rejected it explicitly, and not after a transport error.
       const refused = !socket.active;
       const cause = refused ? `it refused: ${quote(error.message)}` : this.tellable(error, certificate !== null);
-      // Don't believe what a stolen kiosk says about the site.
+      // Ignore the details of a refusal if the peer's certificate is revoked.
       if (refused && certificate !== null && !options.isRevoked(readSerial(certificate)))
         this.ports.onRefusedBy(kiosk, (error as { readonly data?: unknown }).data);
       if (cause !== null) this.ports.onRefused(`no link with kiosk ${kiosk} at ${peer.host}:${peer.port}: ${cause}`);
@@ -206,7 +203,7 @@ export class Dialer {
     ports.onLink(socket, admission.hello, address);
   }
 
-  /** Why a call failed; null if the kiosk is just not there. */
+  /** Describes a connection error for the log. Returns null if the peer is merely unreachable. */
   private tellable(error: Error, identified: boolean): string | null {
     // engine.io wraps the error of ws in an event and an error of its own.
     const { description } = error as { readonly description?: { readonly error?: NodeJS.ErrnoException } };

@@ -5,12 +5,12 @@ import { Discovery } from './discovery';
 import type { PeerAddress } from './index';
 
 const open: Discovery[] = [];
-afterEach(() => Promise.all(open.splice(0).map((one) => one.close())));
+afterEach(() => Promise.all(open.splice(0).map((discovery) => discovery.close())));
 
 /** Each test has its own site, because all use the same loopback interface. */
 const uid = `uid${process.pid}`;
 
-/** Returns the addresses that it found, by kiosk. */
+/** Starts discovery for a kiosk, and returns a map that fills with the addresses that it finds. */
 function kiosk(id: number, site = uid): Map<number, PeerAddress> {
   const found = new Map<number, PeerAddress>();
   const self = { id, name: `Gate ${id}`, host: '127.0.0.1', port: 7_400 + id, priority: 0 };

@@ -9,7 +9,6 @@ import type { PeerAddress } from './index';
 
 const TYPE = 'quorum-kiosk';
 const MARK_LETTERS = 16;
-/** How often the network is searched. */
 const ASK_MS = 15_000;
 const GOODBYE_MS = 500;
 const LOOPBACK = '127.0.0.1';
@@ -17,7 +16,7 @@ const LOOPBACK = '127.0.0.1';
 export interface NearbyOptions {
   readonly uid: string;
   readonly self: KioskSpec;
-  /** A kiosk of this site may be at this address. Anybody can claim that; a link needs a certificate of the site. */
+  /** Called with the address of a possible kiosk of this site. mDNS is unauthenticated, so the address may be forged. */
   readonly onFound: (address: PeerAddress) => void;
   /** Called once if the search doesn't work on this network. */
   readonly log: (line: string) => void;
@@ -47,7 +46,7 @@ export class Discovery {
 
   constructor(private readonly options: NearbyOptions) {
     const { uid, self } = options;
-    // The site's uid is not published.
+    // Publish only a hash of the site's uid.
     const mark = createHash('sha256').update(uid).digest('hex').slice(0, MARK_LETTERS);
     const isKiosk = new RegExp(`^${TYPE}-${mark}-(\\d+)\\._${TYPE}\\._tcp\\.local$`);
     // A site on one machine is announced only on that machine.
@@ -70,7 +69,7 @@ export class Discovery {
     this.asking.unref();
   }
 
-  /** Announces the end, if the network allows it in time. */
+  /** Withdraws the mDNS announcement, waiting at most `GOODBYE_MS`. */
   close(): Promise<void> {
     clearInterval(this.asking);
     if (this.failed) return Promise.resolve();

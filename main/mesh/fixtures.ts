@@ -11,7 +11,6 @@ import { type LinkRefusal, Mesh, type PeerAddress, type TlsFiles } from './index
 export const UID = 'uid00000';
 const HOST = '127.0.0.1';
 
-/** Bundles of kiosks 1 to 3 under one new authority. */
 export async function makeBundles(uid = UID): Promise<readonly [TlsFiles, TlsFiles, TlsFiles]> {
   const authority = await createAuthority('one', uid);
   const make = async (kiosk: number) => ({ ...(await createKioskCertificate(authority, kiosk, HOST)), ca: authority.cert });
@@ -46,7 +45,6 @@ export function request(from: number): Message {
   return { t: 'log-request', from, bytes: 1_000 };
 }
 
-/** Records the callbacks of a mesh, and waits for them. */
 export class TestMesh {
   mesh!: Mesh;
   /** The link events so far: "+2" means that a link to kiosk 2 came up, and "-2" that it went down. */
@@ -162,7 +160,6 @@ interface Pair {
   lingers: boolean;
 }
 
-/** A TCP proxy between two kiosks that can be cut or held. */
 class TcpProxy {
   private readonly server = net.createServer((near) => this.join(near));
   private readonly pairs = new Set<Pair>();

@@ -19,7 +19,7 @@ import { Addresses, listenHost } from './addresses';
 import type { Discovery } from './discovery';
 import { type LinkRefusal, Mesh, type MeshOptions, type PeerAddress } from './index';
 
-/** The search of the local network starts this much later, because other things are more urgent. */
+/** mDNS discovery starts after this delay, so that it does not slow down the kiosk's start. */
 const NEARBY_AFTER_MS = 500;
 /** A linked kiosk counts as running if it was heard within this time, even on a quiet site. */
 const ALIVE_MS = 3_000;
@@ -49,8 +49,8 @@ export class Links {
   private readonly heardAt = new Map<KioskId, number>();
   /** The linked kiosks: what each has said about itself, and the IP address of its end of the link. */
   private readonly found = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
-  private isDouble = false;
-  /** The demo has unplugged this kiosk. Changes wait for each other, because the port must be free before it is opened again. */
+  private hasDuplicateId = false;
+  /** Set by the demo. Changes are serialized through `plugging`, because the port must be released before it is opened again. */
   isUnplugged = false;
   private plugging: Promise<void> = Promise.resolve();
 
@@ -88,7 +88,6 @@ export class Links {
     return this.plugging;
   }
 
-  /** The engine has made a step. */
   onStep(): void {
     this.mesh?.checkSilence((kiosk) => this.deps.engine.isSilent(kiosk));
   }
@@ -108,7 +107,7 @@ export class Links {
       onRemoved: (removedFrom) => driver.input({ type: 'fence', kind: 'removed', cause: { removedFrom } }),
       onRevoked: () => this.onRevoked(),
       onDouble: () => {
-        this.isDouble = true;
+        this.hasDuplicateId = true;
         feed.changed();
       },
       onOtherLog: (kiosk, status) => this.reportLog({ kiosk, incarnation: '' }, status),
@@ -118,7 +117,7 @@ export class Links {
       onConnected: (hello, address) => this.connected(hello, address),
       onDisconnected: (kiosk) => this.disconnected(kiosk),
       onMessage: (from, message) => {
-        // A forwarded addition has the address of the new kiosk, and the leader has to reach it.
+        // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
         if (message.t === 'forward') for (const command of message.commands) this.learnAddress(command);
         if (message.t === 'addresses') return this.dial(message.addresses.filter((one) => this.addresses.fromNetwork(one)).length > 0);
         if (this.printers.onMessage(from.kiosk, message) || this.historyExchange.onMessage(from.kiosk, message)) return;
@@ -131,24 +130,22 @@ export class Links {
     if (this.closing !== null) await this.mesh.close();
   }
 
-  /** The port that it listens on. */
   get port(): number {
     return this.mesh?.port || this.deps.self.port;
   }
 
-  /** Why this kiosk can't reach the others, if known. */
   get linkError(): LocalizedMessage | null {
     const { files, engine, self } = this.deps;
     return (
       files.credentials.linkError ??
       engine.fences.reason ??
-      (this.isDouble ? localized('runs_twice', self.id) : null) ??
+      (this.hasDuplicateId ? localized('runs_twice', self.id) : null) ??
       this.mesh?.linkError ??
       null
     );
   }
 
-  /** Time since an unlinked kiosk was last heard; null for never. */
+  /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   awayMs(kiosk: KioskId): number | null {
     const at = this.heardAt.get(kiosk);
     return at === undefined ? null : performance.now() - at;
@@ -158,12 +155,10 @@ export class Links {
     this.mesh?.send(to, message);
   }
 
-  /** Renews all links, because the contents of the handshake have changed. */
   relink(): void {
     this.mesh?.relink();
   }
 
-  /** New links show this certificate. */
   renew(bundle: Bundle): void {
     this.mesh?.renew(bundle);
   }
@@ -179,13 +174,12 @@ export class Links {
     this.dial(this.addresses.fromSite(site));
   }
 
-  /** An entry of the log was applied. */
   onApplied(value: Value): void {
     this.dial(this.addresses.fromLog(value));
     if (value.kind === 'configuration') for (const { kiosk } of value.members) this.joining.delete(kiosk);
   }
 
-  /** The members in a snapshot: their entries will not be applied again. */
+  /** Learns the members' addresses from the current state, because entries below a snapshot are not applied again. */
   learnMembers(): void {
     const { memberships } = this.deps.engine.tickets;
     this.dial(memberships.reduce((changed, { members }) => this.addresses.fromMembers(members) || changed, false));
@@ -234,7 +228,6 @@ export class Links {
     return { message: `kiosk ${kiosk} runs twice, with two data folders: end the one that says so`, isDouble: true };
   }
 
-  /** @param changed whether there is a new address */
   private dial(changed: boolean): void {
     if (changed) this.mesh?.setPeers(this.addresses.peers());
   }
@@ -242,7 +235,7 @@ export class Links {
   private connected(hello: Hello, address: string): void {
     const { self, engine, driver } = this.deps;
     const { incarnation } = engine.config.self;
-    this.isDouble = false;
+    this.hasDuplicateId = false;
     this.dial(this.addresses.fromHello(hello));
     driver.input({ type: 'handshake', from: hello, status: hello, linked: true });
     const remembers = hello.remembers.find((of) => of.kiosk === self.id && of.incarnation === incarnation) ?? null;
@@ -270,7 +263,7 @@ export class Links {
     this.deps.driver.input({ type: 'disconnected', kiosk });
   }
 
-  /** Loaded later: this is a lot of code, and selling comes first. */
+  /** Starts mDNS discovery. The module is large, so it is imported lazily. */
   private async findNearby(): Promise<void> {
     const { Discovery } = await import('./discovery');
     if (this.closing !== null) return;
@@ -290,7 +283,7 @@ export class Links {
 
 /**
  * Refuses a link with a kiosk that has another log or was removed from the site. Returns null if it may link.
- * @param own the log of this kiosk
+ * @param ownStatus the log of this kiosk
  * @param removedFrom the slot at which the other kiosk was removed, or null
  */
 function linkRefusal(hello: Hello, self: KioskId, own: LogStatus, removedFrom: Slot | null): LinkRefusal | null {

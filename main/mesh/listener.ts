@@ -23,14 +23,14 @@ import {
   SILENCE_MS,
 } from './settings';
 
-/** Why the mesh can't listen, in one sentence. Waiting won't help. */
+/** A permanent failure to listen, with a message for the operator. */
 export class MeshError extends Error {
   override readonly name = 'MeshError';
 }
 
-/** Accepts the calls of other kiosks. Each passes the gate, shows a certificate of the site in TLS, and sends its hello. */
+/** Accepts connections from other kiosks. Each must pass the limiter, present a site certificate, and send a valid hello. */
 export class Listener {
-  /** Listens, and passes the connections that the gate admits to `https`. */
+  /** Accepts TCP connections, and hands those that pass the limiter to `https`. */
   private readonly door = net.createServer({ noDelay: true }, (socket) => this.knock(socket));
   private readonly gate: ConnectionLimiter;
   private readonly https: https.Server;
@@ -60,7 +60,7 @@ export class Listener {
         keepAliveTimeout: CONNECT_TIMEOUT_MS,
         connectionsCheckingInterval: REQUEST_CHECK_MS,
       },
-      // There is nothing to fetch here. The doctor of another kiosk reads the clock in the response header.
+      // Nothing is served over HTTP, but `doctor` on another kiosk reads the Date header to compare clocks.
       (_request, response) => response.writeHead(404, { connection: 'close' }).end(),
     );
     this.server = new Server(this.https, {
@@ -78,17 +78,17 @@ export class Listener {
     this.server.on('connection', (socket) => this.take(socket));
   }
 
-  /** The port that it listens on, or did before it was closed; 0 before `listen`. */
+  /** The bound port, or 0 before `listen`. It keeps its value after `close`. */
   get port(): number {
     return this.listensOn;
   }
 
-  /** Why it can't listen now; it keeps trying. */
+  /** The reason why the port can't be bound at the moment. The listener keeps retrying. */
   get linkError(): LocalizedMessage | null {
     return this.why;
   }
 
-  /** Resolves after the first try. @throws MeshError with port and remedy if waiting won't help */
+  /** Resolves after the first attempt, and retries in the background if the port is in use. @throws MeshError for other errors */
   async listen(): Promise<void> {
     const { host, port } = this.options.listen;
     const error = await new Promise<NodeJS.ErrnoException | null>((resolve) => {
@@ -105,7 +105,7 @@ export class Listener {
       this.door.on('error', (fault) => this.ports.onRefused(`can't accept a link: ${fault.message}`));
       return;
     }
-    // An ending process may hold the port a little longer. Other errors come from the site file.
+    // A process that is exiting may hold the port a little longer, so retry. Any other error is a configuration error.
     if (error.code !== 'EADDRINUSE') throw new MeshError(listenErrorMessage(port, error));
     this.why = localized('port_taken', port);
     this.ports.onRefused(toEnglish(this.why));
@@ -125,12 +125,11 @@ export class Listener {
     clearTimeout(forceClose);
   }
 
-  /** New links show this certificate; existing ones stay. */
+  /** Uses this certificate for new connections. Existing ones are not affected. */
   renew(tls: TlsFiles): void {
     this.https.setSecureContext(secure(tls));
   }
 
-  /** Reserves places at the gate for an address of the site. */
   reserve(address: string): void {
     this.gate.reserve(address);
   }
@@ -139,7 +138,7 @@ export class Listener {
     socket.on('error', () => socket.destroy());
     this.gate.admit(socket);
     this.sockets.add(socket);
-    // Node applies its own request limits only to servers that listen themselves.
+    // Node enforces its request timeouts only after `listen()`, which `https` never gets, so we set our own.
     const silent = setTimeout(() => socket.destroy(), SILENCE_MS);
     const late = setTimeout(() => {
       if (this.gate.isStranger(socket)) socket.destroy();
@@ -153,11 +152,10 @@ export class Listener {
     socket.once('readable', () => {
       clearTimeout(silent);
       if (socket.readableLength === 0) socket.destroy();
-      else if (this.gate.speaks(socket)) this.https.emit('connection', socket);
+      else if (this.gate.startHandshake(socket)) this.https.emit('connection', socket);
     });
   }
 
-  /** Logs a failed TLS handshake. */
   private refuseHandshake(error: NodeJS.ErrnoException, socket: TLSSocket): void {
     // After a refused certificate Node closes the socket itself and leaves only the reason.
     const code: unknown = socket.authorizationError;

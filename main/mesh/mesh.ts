@@ -31,7 +31,7 @@ export class Mesh {
     onRefused: (message) => this.refusals.add(message),
     onRefusedBy: (kiosk, value) => this.refusedBy(kiosk, value),
   };
-  /** Links with kiosks that should no longer be linked, and since when. */
+  /** When each link was first found to be no longer allowed. It is closed `REMOVED_GRACE_MS` later. */
   private readonly unwanted = new WeakMap<Wire, number>();
   private tls: TlsFiles;
   private closed = false;
@@ -64,12 +64,11 @@ export class Mesh {
     return mesh;
   }
 
-  /** The port it listens on. */
   get port(): number {
     return this.listener.port;
   }
 
-  /** Why this kiosk lacks a link, if waiting or the operator can solve that. */
+  /** The reason why a link is missing, if it is a port in use, an unknown host name or an out-of-date certificate. */
   get linkError(): LocalizedMessage | null {
     if (this.listener.linkError !== null) return this.listener.linkError;
     for (const [kiosk, dialers] of this.dialers) {
@@ -79,12 +78,11 @@ export class Mesh {
     return null;
   }
 
-  /** The linked kiosks, as far as this side knows. */
   linked(): readonly KioskId[] {
     return [...this.links.keys()].sort((a, b) => a - b);
   }
 
-  /** Sends now or never: returns false without a link. True does not promise that the message arrives. */
+  /** Sends a message without queueing it, and returns false if there is no link. Delivery is not guaranteed. */
   send(to: KioskId, message: Message): boolean {
     invariant(to !== this.options.hello.kiosk, 'a kiosk sends a message to itself');
     const wire = this.links.get(to)?.wire;
@@ -134,7 +132,6 @@ export class Mesh {
     for (const [kiosk, { wire }] of [...this.links]) this.drop(kiosk, wire);
   }
 
-  /** New links show this certificate. */
   renew(tls: TlsFiles): void {
     this.tls = tls;
     this.listener.renew(tls);
@@ -183,7 +180,7 @@ export class Mesh {
     return this.listener.close();
   }
 
-  /** A second connection is refused, unless the peer has another data folder now. */
+  /** Accepts a connection unless there is already a live link with the same incarnation of that kiosk. */
   private wants({ kiosk, incarnation }: Hello): boolean {
     const link = this.links.get(kiosk);
     return link === undefined || !link.wire.connected || link.hello.incarnation !== incarnation;

@@ -6,25 +6,23 @@ export interface PeerAddress {
   readonly kiosk: KioskId;
   readonly host: string;
   readonly port: number;
-  /** Heard on the network from an unknown sender. */
+  /** True if the address comes from an unauthenticated source, such as mDNS. */
   readonly isHearsay?: boolean;
 }
 
-/** A kiosk's key and certificates, as PEM. */
 export interface TlsFiles {
   readonly key: string;
   readonly cert: string;
   readonly ca: string;
 }
 
-/** Why a kiosk of the site is refused a link; sent to it. */
+/** The reason for refusing a link. It is sent to the refused kiosk. */
 export interface LinkRefusal {
   readonly message: string;
-  /** It was removed from the site, from this slot on. */
+  /** The slot from which the refused kiosk is no longer a member. */
   readonly removedFrom?: Slot;
-  /** The certificate that it has shown is revoked. */
   readonly isRevoked?: boolean;
-  /** Another machine has links as this kiosk. */
+  /** True if another machine is already linked under the refused kiosk's id. */
   readonly isDouble?: boolean;
   /** The two kiosks have different logs of the site; this describes the log of the refusing kiosk. */
   readonly standing?: LogStatus;
@@ -32,25 +30,22 @@ export interface LinkRefusal {
 
 /** Options and callbacks of a mesh. No callback is called after `close`, and none may throw. */
 export interface MeshOptions {
-  /** What this kiosk says about itself on every link. */
+  /** The constant part of this kiosk's hello. */
   readonly hello: Omit<Hello, keyof LogStatus | 'remembers'>;
-  /** The part of the hello that changes with time and peer. */
+  /** Returns the part of the hello that depends on the time and on the peer. */
   news(to: KioskId): LogStatus & Pick<Hello, 'remembers'>;
-  /** Why a kiosk of this site must not be linked now; null if it may. */
+  /** Returns the reason to refuse a link with this peer, or null to accept it. */
   linkRefusal(hello: Hello): LinkRefusal | null;
-  /** Whether the certificate with this serial number is revoked. */
   isRevoked(serial: string): boolean;
-  /** Another kiosk says that this one was removed from the site at a slot. */
+  /** Called when a peer reports that this kiosk was removed from the site at `slot`. */
   onRemoved(slot: Slot): void;
-  /** Another kiosk says that this one's certificate is revoked. */
   onRevoked(): void;
-  /** Another kiosk says that another machine has links as this one. */
+  /** Called when a peer reports that another machine is using this kiosk's id. */
   onDouble(): void;
   /** Another kiosk has a different log. It may have been removed since. */
   onOtherLog(kiosk: KioskId, status: LogStatus): void;
-  /** Port 0 takes a free one. Without a host, listens on all addresses. */
+  /** Port 0 picks a free port. Without a host, the mesh listens on all interfaces. */
   readonly listen: { readonly host?: string; readonly port: number };
-  /** Certificates for links until `renew`. */
   readonly tls: TlsFiles;
   /** The other kiosks, each with one or more addresses. Kiosks that are not listed may dial us. */
   readonly peers: readonly PeerAddress[];
@@ -59,7 +54,7 @@ export interface MeshOptions {
   onDisconnected(kiosk: KioskId): void;
   /** Messages of one peer arrive in order, each at most once. */
   onMessage(from: { readonly kiosk: KioskId; readonly incarnation: string }, message: Message): void;
-  /** A link or message was refused, here or by the peer. The same sentence comes at most once a minute. */
+  /** Called when either side refuses a link or a message. Identical messages are reported at most once a minute. */
   onRefused(message: string): void;
 }
 
@@ -71,7 +66,6 @@ export interface Wire {
   disconnect(close?: boolean): unknown;
 }
 
-/** Callbacks of listener and dialer. */
 export interface LinkPorts {
   /** Whether this connection should become the link. Asked only on the side that decides. */
   wants(hello: Hello): boolean;

@@ -10,7 +10,7 @@ export class Refusals {
     private readonly now: () => number,
   ) {}
 
-  /** Refusals with the same key count as the same one; by default the key is the sentence. */
+  /** Logs a refusal, unless one with the same key was logged within the last minute. */
   add(message: string, key = message): void {
     const now = this.now();
     for (const [other, at] of this.reportedAt) if (now - at >= REPEAT_REFUSAL_MS) this.reportedAt.delete(other);
@@ -39,14 +39,12 @@ const FOREIGN = new Set([
 ]);
 const OUT_OF_DATE = new Set(['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID']);
 
-/** Describes OpenSSL's reason for refusing a certificate. */
 export function certificateFault(code: string): string {
   if (FOREIGN.has(code)) return 'its certificate is from another site';
   if (OUT_OF_DATE.has(code)) return 'its certificate has expired, or the clocks of the two machines differ';
   return `its certificate is not accepted (${code})`;
 }
 
-/** The certificate is not valid yet or has expired, by the clock of the side that checks it. */
 export function isOutOfDate(code: string): boolean {
   return OUT_OF_DATE.has(code);
 }

@@ -3,10 +3,10 @@ export const PING_INTERVAL_MS = 2_000;
 export const PING_TIMEOUT_MS = 6_000;
 /** Limit for a TLS handshake, and for a connection that has not shown its certificate. */
 export const CONNECT_TIMEOUT_MS = 10_000;
-/** A call must become a link within this time. It grows with each failure: a slow network needs four round trips. */
+/** The time limit for a connection to become a link. It doubles with each failure, because a slow network needs four round trips. */
 export const DIAL_TIMEOUT_MS = 2_000;
 export const DIAL_TIMEOUT_MAX_MS = 16_000;
-/** The higher id gives the lower one this long to dial first, so that two calls seldom cross. */
+/** The kiosk with the higher id waits this long before it dials, so that two kiosks rarely dial each other at once. */
 export const HIGHER_WAITS_MS = 1_000;
 /** While a kiosk is dialled, its name is looked up this often. */
 export const LOOKUP_MS = 1_000;
@@ -16,35 +16,29 @@ export const LOOKUP_MS = 1_000;
  */
 export const PROBE_MS = 150;
 export const PROBE_TIMEOUT_MS = 4_000;
-/** A port in use is tried again after this. */
 export const LISTEN_RETRY_MS = 1_000;
 export const RECONNECT_MIN_MS = 200;
 export const RECONNECT_MAX_MS = 2_000;
 export const RECONNECT_JITTER = 0.5;
-/** A refused kiosk tries again after this. */
 export const REFUSED_RETRY_MS = 2_000;
-/**
- * So many closed connections in a row are reported: a kiosk that just died closes one, but one that refuses our certificate closes
- * every one.
- */
+/** This many consecutive hang-ups are logged. A single one may be a crash, but a peer that rejects our certificate hangs up every time. */
 export const HANG_UPS_TOLD = 3;
 /** `close` waits this long for a frozen peer (ws would wait 30 s). */
 export const CLOSE_GRACE_MS = 500;
-/** Largest message in bytes; a larger one closes the link. Must exceed PAGE_BYTES letters of three bytes each. */
+/** The maximum message size. A larger message closes the link. It must exceed `PAGE_BYTES` characters of three bytes each. */
 export const MESSAGE_BYTES_MAX = 1_000_000;
-/** The same refusal is reported again after this; at most so many different ones in that time. */
+/** A refusal is logged at most once per interval, and at most `REFUSALS_MAX` different ones are logged in it. */
 export const REPEAT_REFUSAL_MS = 60_000;
 export const REFUSALS_MAX = 100;
-/** Longest quote of a peer's text in our log. */
 export const QUOTE_CHARS_MAX = 200;
 /** The listening side's hello. */
 export const HELLO_EVENT = 'hello';
-/** Sent by a dialling side with the lower id: this connection becomes the link. */
+/** Sent by a dialer with the lower id to select this connection as the link. */
 export const CHOSEN_EVENT = 'chosen';
 export const MESSAGE_EVENT = 'm';
 /** Tells a kiosk why it is refused, before the connection is closed. */
 export const LINK_REFUSED_EVENT = 'turned-away';
-/** Connections without a certificate of the site: most at once from all foreign addresses, and from one address. */
+/** The limits on unauthenticated connections: from all unknown addresses together, and from any one address. */
 export const STRANGERS_MAX = 64;
 export const STRANGERS_PER_ADDRESS = 24;
 /** A connection that sends nothing is closed after this. */
@@ -52,7 +46,7 @@ export const SILENCE_MS = 3_000;
 /** TLS handshakes per second for one address, after a first burst. One takes about a millisecond. */
 export const HANDSHAKES_PER_SECOND = 10;
 export const HANDSHAKES_BURST = 40;
-/** Most addresses that the gate remembers. */
+/** The maximum number of addresses that the connection limiter tracks. */
 export const ADDRESSES_MAX = 1_024;
 /** Largest HTTP request header in bytes; a kiosk's own has about 400. */
 export const REQUEST_HEAD_BYTES = 4_096;

@@ -36,7 +36,7 @@ function rogueClient(node: TestMesh, files: TlsFiles, hello: object): Socket {
   return socket;
 }
 
-/** Starts a raw socket.io server with a kiosk's certificate, and returns its port. `behave` handles each connection. */
+/** Starts a raw socket.io server with a kiosk's certificate, and returns its port. `onConnection` handles each connection. */
 async function rogueServer(files: TlsFiles, behave: (socket: ServerSocket) => void): Promise<number> {
   const secure = https.createServer({ ...files, requestCert: true, rejectUnauthorized: true });
   const server = new Server(secure, { transports: ['websocket'], serveClient: false });

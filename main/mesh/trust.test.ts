@@ -144,9 +144,8 @@ describe('a stranger', () => {
     await listener.refused(/turned away connections from 127\.0\.0\.1: too many at once that show no certificate of this site/);
     const dialer = await network.mesh(1, one, { peers: [at(2, listener)] });
     await Promise.all([listener.linked('+1'), dialer.linked('+2')]);
-    // The remaining ones are closed, too.
     over = true;
-    const { ended: before } = { ended };
+    const before = ended;
     await expect.poll(() => ended, { timeout: 2 * SILENCE_MS }).toBeGreaterThanOrEqual(before + STRANGERS_PER_ADDRESS);
     expect([listener.links, dialer.links]).toEqual([['+1'], ['+2']]);
   });

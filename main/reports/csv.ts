@@ -8,7 +8,6 @@ const LINE_END = '\r\n';
 /** A cell: text, a number, an amount in cents, a time in ms since 1970, or an id that must stay text. */
 export type CsvCell = string | number | { readonly cents: number } | { readonly at: number } | { readonly id: string };
 
-/** The locale settings that a spreadsheet expects. */
 export interface CsvFormat {
   readonly decimalComma: boolean;
   readonly currency: string;

@@ -12,7 +12,7 @@ export async function writeExport(folder: string, { name, text, rows }: CsvFile)
   return { file: await writeWithUniqueName(folder, name, text), rows };
 }
 
-/** Writes a file under an unused name. @returns its path @throws Error with a message for the clerk */
+/** Writes a file under an unused name, and returns its path. @throws Error with a message for the clerk */
 export async function writeWithUniqueName(folder: string, name: string, contents: string | Uint8Array): Promise<string> {
   try {
     await makeFolder(folder, FOLDER_MODE);

@@ -27,7 +27,6 @@ const SHIFT_COLUMNS = [
   ...(['cashGivenUp', 'cardGivenUp', 'cashReported', 'cardReported'] as const),
 ] as const;
 
-/** Sales per page while a file is written. */
 const PAGE_SALES = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
@@ -90,11 +89,11 @@ function toCsvRows(sale: SaleView, texts: CsvTexts): CsvCell[][] {
     const reversed = sale.reversals.flatMap((reversal) =>
       reversal.items
         .filter(({ event, category }) => event === item.event && category === item.category)
-        .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), undoing: reversal })),
+        .map(({ tickets }) => ({ tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
     );
-    return [{ tickets: left, undoing: null }, ...reversed]
+    return [{ tickets: left, reversal: null }, ...reversed]
       .filter(({ tickets }) => tickets.length > 0)
-      .map(({ tickets, undoing: reversal }) => [
+      .map(({ tickets, reversal }) => [
         { id: sale.sale },
         { at: sale.at },
         sale.kiosk,

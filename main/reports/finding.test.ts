@@ -28,7 +28,6 @@ interface SaleSpec {
   readonly clerk: number;
   readonly at: number;
   readonly payment: 'cash' | 'card';
-  /** What happens to the sale later. */
   readonly end: 'live' | 'void' | 'cancel';
 }
 
@@ -96,7 +95,6 @@ function exportDeps(tickets: Tickets): Parameters<typeof exportCsv>[2] {
   };
 }
 
-/** All sales, in the order of the log. */
 function listSales(tickets: Tickets): SaleView[] {
   const sales: SaleView[] = [];
   for (let slot = 2; slot <= tickets.applied; slot += 1) {
@@ -520,7 +518,6 @@ describe('reports', () => {
       '',
     ]);
     expect(await exportCsv({ what: 'shifts' }, 'en', deps)).toMatchObject({ rows: 0 });
-    // For a German spreadsheet.
     const german = (await exportCsv({ what: 'sales', query: {} }, 'de', deps)).text.split('\r\n');
     expect(german[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund$/);
     expect(german[1]).toContain(';erstattet;Karte;gala;Event gala;Adult;2;\t3-4;12,00;24,00;r3;');

@@ -5,7 +5,6 @@ const QUARTER_MS = 15 * MINUTE_MS;
 /** The size of the cache, which is enough for several years of opening hours. */
 const CACHE_MAX = 100_000;
 
-/** Finds the start of an hour in a time zone. */
 export class Hours {
   private minutes: Intl.DateTimeFormat | null = null;
   private readonly starts = new Map<number, number>();

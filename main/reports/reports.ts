@@ -38,7 +38,6 @@ export class Reports {
     return this.deps.salesTotals.report(query);
   }
 
-  /** Builds a CSV export in the given language. */
   async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
     return exportCsv(query, language, {
       site: this.deps.site,

@@ -31,7 +31,6 @@ type MutableFigures = { -readonly [K in keyof Figures]: Figures[K] };
 export interface TotalsDeps {
   readonly tickets: () => Tickets;
   readonly hours: Hours;
-  /** The name of a kiosk. */
   readonly kioskName: (kiosk: KioskId) => string;
 }
 
@@ -117,8 +116,8 @@ export class SalesTotals {
 
   /**
    * Adds a sale (`side` 1), removes one (-1), or adds a refund ('back').
-   * @param where the time, kiosk and clerk of the sale or the refund
-   * @param left the tickets that the customer keeps after a refund
+   * @param origin the time, kiosk and clerk of the sale or the refund
+   * @param remaining the tickets that the customer keeps after a refund
    */
   private add(
     { payment, lines }: SaleFacts,
@@ -177,12 +176,12 @@ export class SalesTotals {
       totals: { ...totals },
       events: states.flatMap(({ id, name, capacity, remaining }, index) => {
         if (only !== undefined && index !== only) return [];
-        const known = tickets.event(index).categories.map((category, categoryIndex) => ({
+        const categoryRows = tickets.event(index).categories.map((category, categoryIndex) => ({
           category: category.id,
           name: category.name,
           ...(categories.get(`${index} ${categoryIndex}`) ?? zeroFigures()),
         }));
-        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? zeroFigures()), categories: known }];
+        return [{ event: id, name, capacity, remaining, ...(events.get(index) ?? zeroFigures()), categories: categoryRows }];
       }),
       hours: hours.list((a, b) => a - b).map(([start, figures]) => ({ from: start, ...figures })),
       kiosks: kiosks.list((a, b) => a - b).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
@@ -248,7 +247,7 @@ class Groups<K> {
     return this.byKey.get(key);
   }
 
-  /** Groups with any sales. */
+  /** Returns the groups that have sales or refunds, sorted by key. */
   list(order: (a: K, b: K) => number): [K, Figures][] {
     return [...this.byKey].filter(([, { tickets, backTickets }]) => tickets > 0 || backTickets > 0).sort(([a], [b]) => order(a, b));
   }

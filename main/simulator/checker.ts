@@ -60,12 +60,10 @@ export class Checker {
     return this.chosen.length;
   }
 
-  /** The newest chosen members. */
   get members(): readonly Member[] {
     return this.configurations.at(-1)?.members ?? [];
   }
 
-  /** Whether the newest configuration is in force. */
   get inForce(): boolean {
     return this.length >= (this.configurations.at(-1)?.from ?? 1);
   }
@@ -181,7 +179,7 @@ export class Checker {
     );
   }
 
-  /** @param recover begins the new generation */
+  /** Runs `recover`, which begins a new generation, with the quorum check suspended for this kiosk. */
   recovering(kiosk: SimulatedKiosk, recover: () => void): void {
     demand(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
     this.recoveringKiosk = kiosk;
@@ -216,14 +214,12 @@ export class Checker {
     );
   }
 
-  /** A client makes an attempt. */
   onRequest(command: Command): void {
     const { requestId } = command;
     this.reserves.onRequest(command);
     this.attempts.set(requestId, (this.attempts.get(requestId) ?? 0) + 1);
   }
 
-  /** A client is told the outcome of its attempt. */
   onResponse(kiosk: SimulatedKiosk, command: Command, outcome: Outcome): void {
     const { requestId } = command;
     if (outcome.kind === 'applied') {
@@ -353,7 +349,6 @@ export class Checker {
     );
   }
 
-  /** The kiosk saved a snapshot of its own. */
   onSnapshot(kiosk: SimulatedKiosk, slot: number): void {
     this.noteHeld(voterKey(kiosk), slot);
   }

@@ -12,10 +12,9 @@ interface Script {
 }
 
 export interface Coverage {
-  /** Branches that ran, of all branches (V8's blocks). */
+  /** The number of branches (V8 blocks) that ran. */
   readonly run: number;
   readonly of: number;
-  /** The names of the functions that never ran. */
   readonly idle: readonly string[];
 }
 

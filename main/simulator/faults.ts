@@ -6,7 +6,7 @@ export interface Faults {
   readonly duplication: number;
   readonly delayMin: number;
   readonly delayMax: number;
-  /** Chance that a message is held back for seconds, across elections and restarts. */
+  /** The probability that a message is delayed by seconds, across elections and restarts. */
   readonly lateChance: number;
   readonly lateMax: number;
   /** Bytes per ms in each direction of a link; 0 for no limit. */

@@ -7,7 +7,6 @@ import { demand } from './violation';
 const EVENT = 'flapping';
 const KEEP = 10;
 const CUSTOMER_MS = 2_000;
-/** The clerk prints this long after the sale. */
 const PRINT_MS = 1_000;
 /** At least this share of the customers at each kiosk must have a printed ticket after this time. */
 const SERVED = { share: 0.95, withinMs: 3_000 };

@@ -4,7 +4,6 @@ import { randomRun } from './run';
 import { shrink } from './shrink';
 
 const RUNS = 100;
-/** Lines of the trace that are printed before a failure. */
 const TAIL = 60;
 
 interface Options {
@@ -17,7 +16,6 @@ interface Options {
   readonly shrink?: true;
 }
 
-/** Returns the exit status. */
 function simulate(options: Options): number {
   const { kiosks, minutes, reserves = false } = options;
   const single = options.seed !== undefined && options.runs === undefined && minutes === undefined;

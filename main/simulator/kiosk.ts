@@ -112,17 +112,14 @@ export class SimulatedKiosk {
   member: Member;
   /** Why it stopped by itself: its disk lost data, or its program is too old for the log. */
   stopped: string | null = null;
-  /** The last slot that it reported as applied. */
   applied: Slot = 0;
   /** When it last began to write to its disk, in simulated ms. */
   wroteAt = 0;
   private application = new Tickets();
   /** False after its folder was lost: such a kiosk must not bootstrap a site. */
   private mayBootstrap = true;
-  /** The records being appended. */
   private appending: readonly JournalRecord[] = [];
   private recording: readonly LedgerRecord[] = [];
-  /** Whether the next write will fail. */
   private failing = false;
   /** Counts starts and crashes, so that a task that was scheduled before a crash can be dropped. */
   private epoch = 0;
@@ -132,7 +129,7 @@ export class SimulatedKiosk {
   private readonly drift: number;
   private readonly offset: number;
   private jumped = 0;
-  /** How far the clock of its machine is ahead. */
+  /** The error of the machine's wall clock, in ms. */
   clockOff = 0;
   private lastNow = 0;
 
@@ -187,11 +184,10 @@ export class SimulatedKiosk {
   /** Moves its clock ahead, as after sleep. */
   jump(ms: number): void {
     this.jumped += ms;
-    // Somebody sets the clock of the machine, often wrongly.
+    // The wall clock is also reset, two times out of three to a wrong time.
     this.clockOff = [0, WRONG_MS, -WRONG_MS][ms % 3]!;
   }
 
-  /** Makes the next write of any kind fail. */
   failDisk(): void {
     this.failing = true;
   }
@@ -247,7 +243,7 @@ export class SimulatedKiosk {
     this.pausedUntil = 0;
   }
 
-  /** Gives it an empty folder and a new incarnation. @param known whether the kiosk can tell that it had a folder before */
+  /** Gives the kiosk an empty folder and a new incarnation. `remembersFolder` says whether it can tell that it had one before. */
   wipe(incarnation: string, known: boolean): void {
     this.disk = { ...EMPTY, records: [] };
     this.highWaterMark = 0;
@@ -278,7 +274,7 @@ export class SimulatedKiosk {
     this.counted = null;
   }
 
-  /** The counter is deleted, and only the first `kept` records of the ledger remain. The journal is intact. */
+  /** The counter is deleted, and only the first `keptRecords` records of the ledger remain. The journal is intact. */
   loseCounter(kept: number): void {
     this.disk.ledger = this.disk.ledger.slice(0, kept);
     this.counted = null;
@@ -450,7 +446,7 @@ export class SimulatedKiosk {
     }
   }
 
-  /** Fails the write if the disk is failing. @returns whether the kiosk ended. Any part of the write may be on the disk. */
+  /** Crashes the kiosk if its disk is failing, and returns whether it did. Any part of the write may have reached the disk. */
   private writeFails(): boolean {
     if (!this.failing || this.variant.ignoresDiskErrors) return false;
     this.site.crash(this.id, 'exits because its disk failed');

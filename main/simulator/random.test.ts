@@ -3,7 +3,6 @@ import { messageSchema } from '../log/messages';
 import { BranchCoverage } from './coverage';
 import { Random } from './random';
 
-/** Number of seeds. QK_SEEDS sets another one. */
 const SEEDS = Number(process.env.QK_SEEDS ?? 100);
 const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** All messages except the three for the archive and the printers, which are not part of the consensus. */

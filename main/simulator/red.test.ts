@@ -15,7 +15,6 @@ const SIZES = [3, 5, 5, 4];
 
 interface Red extends Pick<RunOptions, 'rules' | 'variant' | 'faults' | 'reserves'> {
   readonly name: string;
-  /** What the report must match. */
   readonly caughtBy: RegExp;
   /** The seed that caught it last time, as the test prints it. The search begins there, which only saves time. */
   readonly firstSeed?: number;
@@ -239,7 +238,7 @@ const REDS: readonly Red[] = [
       corrupt: (tickets) => {
         const inner = tickets as unknown as { applyCommand(command: { op: string }, slot: number, index: number): unknown };
         const { applyCommand } = inner;
-        // Under another name the command is not itself.
+        // With a different request id, the command no longer cancels itself.
         inner.applyCommand = (command, slot, index) =>
           applyCommand.call(inner, command.op === 'cancel' ? { ...command, requestId: 'another' } : command, slot, index);
       },

@@ -6,7 +6,7 @@ import type { ClientRequest, CommandContents, Site } from './site';
 /** How many of the last requests are searched for a sale, and for a shift or a hold. */
 const RECENT = 20;
 const RECENT_OTHERS = 100;
-/** Sales end within this time. */
+/** The end of sales and the expiry of holds are drawn from this period. */
 const SALES_MS = 10_000;
 const CAPACITY = { min: 1, max: 2_000 };
 /** An event that is created and cancelled during a run. */

@@ -18,14 +18,14 @@ import { demand } from './violation';
  * number may ever be sold twice.
  */
 export class ReserveChecker {
-  /** The sales from reserves that a client has heard of, and those that the log has: by name. */
+  /** The offline sales that a client was told about, and those that have reached the log, by sale id. */
   readonly answered = new Map<string, { readonly incarnation: string; readonly requestId: string; readonly result: BuyResult }>();
   readonly reported = new Map<string, ReserveSale>();
   /** The requests of the reported sales. */
   readonly requests = new Set<string>();
   /** Every `lend` and `settle` so far. */
   readonly commands: Command[] = [];
-  /** How often the log said `lent`. */
+  /** The number of commands that were refused with `lent`, which starts a recall. */
   recalls = 0;
   /** The incarnation that holds each reserve. */
   private readonly holders = new Map<string | undefined, string>();
@@ -39,7 +39,6 @@ export class ReserveChecker {
   private readonly admitted = new Map<string, string>();
   /** Sales for which a client has asked to release a claim, or to undo or end an admission. These may happen a second time. */
   private readonly repeatable = new Set<string>();
-  /** How many print claims and scans ledgers have served. */
   servedOffline = 0;
 
   constructor(private readonly model: Model) {}

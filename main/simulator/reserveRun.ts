@@ -6,7 +6,7 @@ import type { Random } from './random';
 import type { ClientRequest, Site } from './site';
 import { demand } from './violation';
 
-// What a random run with reserves does besides all the rest.
+// The additional faults and checks of a random run with reserves.
 
 /** Chances per interval of the run. */
 const CHANCE = { isolation: 0.015, flapping: 0.003, lateCopy: 0.05, largeBuy: 0.004, newKeep: 0.008, writeOff: 0.02 };
@@ -182,7 +182,6 @@ export function checkManyEvents(site: Site, random: Random): void {
   checkIdle(site);
 }
 
-/** Asks kiosk `at` to create an event with one category, `adult`. */
 export function createEvent(site: Site, at: number, id: string, capacity: number, keep: number): void {
   const event = { id, name: id, capacity, keep, categories: [{ id: 'adult', name: 'Adult', price: 1_200 }] };
   site.submit(at, { op: 'event', action: { kind: 'create', event } });

@@ -37,7 +37,6 @@ export interface RunOptions {
   readonly rules?: Partial<EngineRules>;
   readonly variant?: Variant;
   readonly trace?: (line: string) => void;
-  /** Replaces some of the faults that the seed draws. */
   readonly faults?: Partial<Faults>;
 }
 

@@ -1,7 +1,6 @@
 import { CALM, type Faults } from './faults';
 import { type RunOptions, randomRun } from './run';
 
-/** Lines of the trace that are printed. */
 const TAIL = 80;
 /** The kinds of faults that can be turned off. The bounds of delays are not among them. */
 const KINDS = (Object.keys(CALM) as (keyof Faults)[]).filter((kind) => !kind.endsWith('Min') && !kind.endsWith('Max'));

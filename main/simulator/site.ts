@@ -24,7 +24,6 @@ const LINK_MS = { min: 1, max: 20 };
 const SILENCE_MS = { min: 2_000, max: 3_000 };
 /** A kiosk dials again this long after a link was refused. */
 const REDIAL_MS = 2_000;
-/** Default number of slots between snapshots. */
 const SNAPSHOT_EVERY = 100;
 const KEPT_SLOTS = 20;
 /** The crash points that are rarely reached. To compensate, the others crash the kiosk with a lower probability. */
@@ -33,7 +32,6 @@ const COMMON_WEIGHT = 0.02;
 /** A response is less common than a message or a write, but not rare. */
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
-/** The limit on the messages that are recorded for `replayMessages`. */
 const MAX_RECORDED = 20_000;
 /** One message in this many is checked by the wire's schema. All of them are sent as JSON. */
 const SCHEMA_SAMPLE = 16;
@@ -43,15 +41,15 @@ export interface SiteOptions {
   readonly initialMembers: number;
   readonly kiosks?: number;
   readonly capacity?: number;
-  /** Tickets that the site file tells each kiosk to keep in reserve. Then all kiosks understand reserves. */
+  /** The size of each kiosk's reserve. Setting it also makes all kiosks support reserves. */
   readonly keep?: number;
   readonly faults?: Faults;
   /** Slots between two snapshots, and slots kept in memory below a snapshot. */
   readonly snapshotEvery?: number;
   readonly keptSlots?: number;
-  /** Most bytes of entries in one message. */
+  /** The maximum size of the entries in one message. */
   readonly pageBytes?: number;
-  /** Default: as many as fit into the window, so that runs use more of it. */
+  /** By default the whole window may be in flight, so that runs exercise it. */
   readonly batchesInFlight?: number;
   /** Version of the commands that each kiosk understands. Default: 1. */
   readonly supports?: ReadonlyMap<KioskId, number>;
@@ -105,7 +103,7 @@ export class Site implements World {
   readonly schedule = new Schedule();
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<string>();
-  /** Directed pairs: the first kiosk knows of a link with the second. */
+  /** Directed pairs `a>b` for which kiosk a believes that it has a link with kiosk b. */
   private readonly links = new Set<string>();
   /** The requests that wait for a response, by handle. */
   private readonly requests = new Map<number, ClientRequest>();
@@ -134,7 +132,6 @@ export class Site implements World {
     return this.kiosks.get(id)!;
   }
 
-  /** Advances simulated time. */
   run(ms: number): void {
     const end = this.now + ms;
     while (this.schedule.step(end)) this.steps += 1;
@@ -257,12 +254,10 @@ export class Site implements World {
       if (other !== id) for (const link of [pair(id, other), pair(other, id)]) this.freeAt.set(link, this.now + ms);
   }
 
-  /** Cuts every link between the two groups. */
   split(left: readonly KioskId[], right: readonly KioskId[], loud = false): void {
     for (const a of left) for (const b of right) this.cut(a, b, loud);
   }
 
-  /** Cuts a kiosk off from all others. */
   isolate(id: KioskId, loud = false): void {
     this.split(
       [id],
@@ -318,7 +313,6 @@ export class Site implements World {
     return this.submit(kiosk, { op: 'print', sale, tickets: numbers.map((number) => ({ event: 'demo', number })) }, requestId);
   }
 
-  /** Sends a kiosk any command, as a client. */
   submit(kiosk: KioskId, contents: CommandContents, requestId = this.newId('o')): ClientRequest {
     const issued = this.kiosk(kiosk).tickets.applied;
     return this.ask(kiosk, { ...contents, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
@@ -330,7 +324,6 @@ export class Site implements World {
     this.kiosk(kiosk).input({ type: 'withdraw', requestId: asked.command.requestId });
   }
 
-  /** Sends the same request at another kiosk. */
   retry(kiosk: KioskId, { command }: ClientRequest): ClientRequest {
     return this.ask(kiosk, { ...command, kiosk });
   }
@@ -360,7 +353,6 @@ export class Site implements World {
     });
   }
 
-  /** Drops everything that was scheduled with `later`. */
   cancelLater(): void {
     this.epoch += 1;
   }
@@ -434,7 +426,7 @@ export class Site implements World {
     const capacity = options.mismatched?.kiosk === id ? options.mismatched.capacity : (options.capacity ?? 1_000);
     const config: Omit<EngineConfig, 'self' | 'firstRound' | 'random' | 'clock' | 'mayBootstrap' | 'application'> = {
       uid: 'uid00000',
-      // Its cash is rounded.
+      // Swiss francs exercise cash rounding.
       locality: { ...LOCALITY, currency: 'CHF' },
       supports: options.supports?.get(id) ?? (keep === undefined ? 1 : COMMANDS_VERSION),
       certificate: () => String(id),
@@ -453,7 +445,6 @@ export class Site implements World {
     return new SimulatedKiosk(id, self, config, { ...ENGINE_RULES, ...options.rules }, options.variant ?? {}, this);
   }
 
-  /** Draws the duration of a kiosk's next sync. */
   syncMs({ id }: SimulatedKiosk): number {
     return this.random.int(this.faults.syncMin, this.faults.syncMax) + (this.slow.get(id) ?? 0);
   }

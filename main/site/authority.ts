@@ -46,7 +46,6 @@ async function newKeys(): Promise<CryptoKeyPair> {
   return (await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify'])) as CryptoKeyPair;
 }
 
-/** Makes a site's certificate authority. */
 export async function createAuthority(site: string, uid: string, days = AUTHORITY_DAYS): Promise<KeyAndCertificate> {
   return selfSigned(await newKeys(), site, uid, days);
 }

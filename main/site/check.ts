@@ -19,7 +19,7 @@ import {
 import { ownCommand } from './remedies';
 import { loadTicketKey, loadTicketPublicKeys, TICKET_KEY_FILE, ticketPublicFile } from './ticketKeys';
 
-/** Permissions that a key file must not have. */
+/** The permission bits for group and others, which a key file must not have. */
 const OTHERS = 0o077;
 
 export interface SiteCheck {
@@ -110,7 +110,6 @@ async function checkAuthority(folder: string, problems: string[]): Promise<strin
   return cert;
 }
 
-/** Null if the bundle has no files. */
 async function readBundle(folder: string): Promise<Partial<Bundle> | null> {
   const [key, cert, ca] = await Promise.all(
     (['key', 'cert', 'ca'] as const).map((part) => readIfThere(path.join(folder, BUNDLE_FILES[part]))),

@@ -13,7 +13,6 @@ import { copyTicketKey, dropOldTicketKeys, makeTicketKey, rotateTicketKey, ticke
 const UID_BYTES = 12;
 const FILE_MODE = 0o644;
 
-/** The authority's files in its folder. */
 export const AUTHORITY_FILES = { key: 'ca.key', cert: 'ca.crt' } as const;
 
 /** Default port of the first kiosk. The others count up from it. */
@@ -101,7 +100,7 @@ export async function addKiosk(options: AddOptions): Promise<Result<KioskSpec>> 
   if (!authority.ok) return authority;
   const known = site.kiosks.find(({ id }) => id === kiosk);
   if (known !== undefined) {
-    // The last file of a bundle.
+    // The CA certificate is written last, so the bundle is complete if it exists.
     if (await exists(path.join(bundleFolder(folder, kiosk), BUNDLE_FILES.ca)))
       return refused(`kiosk ${kiosk} is in the site file ${file} already`);
     if ((options.host ?? known.host) !== known.host || (options.port ?? known.port) !== known.port) {

@@ -33,17 +33,15 @@ export function demoSiteFile(environment: Environment = process.env): string {
   return path.join(homeFolder(environment), DEMO_SITE, 'site.json');
 }
 
-/** The default data folder of a kiosk. */
 export function dataFolder(site: string, kiosk: KioskId, environment: Environment = process.env): string {
   return path.join(homeFolder(environment), site, `kiosk-${kiosk}`);
 }
 
-/** Says which kiosk this machine was set up as. */
+/** Returns the path of the file that records which kiosk this machine was set up as. */
 export function installationFile(home: string = homeFolder()): string {
   return path.join(home, 'installed.json');
 }
 
-/** The site file of the installed kiosk. */
 export function installedSiteFile(site: string, home: string = homeFolder()): string {
   return path.join(home, site, 'site.json');
 }

@@ -8,15 +8,17 @@ import { installationFile } from './folders';
 import { findUnattended, installUnattended, locateKiosk, readInstallation } from './installation';
 import { writeProvisioning } from './provisioning';
 
+const EVENTS = [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
+const SITE_OPTIONS = { members: 1, host: '127.0.0.1', basePort: 7401, events: EVENTS, from: null };
+
 let folder: string;
 let provisioning: string;
 let code: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'qk-installation-'));
-  const events = [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
   const site = path.join(folder, 'site');
-  await createSite({ folder: site, site: 'gate', kiosks: 2, members: 1, host: '127.0.0.1', basePort: 7401, events, from: null });
+  await createSite({ ...SITE_OPTIONS, folder: site, site: 'gate', kiosks: 2 });
   const written = await writeProvisioning(site, folder, 2);
   if (!written.ok) throw new Error(written.message);
   provisioning = written.value[0]!.file;
@@ -72,18 +74,7 @@ describe('an unattended setup', () => {
     expect(await tried({ provisioning: code, codeFile: code })).toContain('not a provisioning file');
     // A program that was packaged for another site.
     const resources = path.join(folder, 'resources');
-    const events = [{ id: 'match', name: 'Match', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 0 }] }];
-    const other = {
-      folder: path.join(resources, 'site'),
-      site: 'other',
-      kiosks: 1,
-      members: 1,
-      host: '127.0.0.1',
-      basePort: 7401,
-      events,
-      from: null,
-    };
-    await createSite(other);
+    await createSite({ ...SITE_OPTIONS, folder: path.join(resources, 'site'), site: 'other', kiosks: 1 });
     const packed = await installUnattended({ provisioning, codeFile: code, choices }, home, resources);
     expect(packed).toMatchObject({
       ok: false,

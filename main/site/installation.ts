@@ -39,7 +39,6 @@ const unattendedSchema = z.strictObject({
   printsAtOnce: z.boolean().default(true),
 });
 
-/** Where that file is. */
 const UNATTENDED_FILE =
   process.platform === 'win32'
     ? path.join(process.env.PROGRAMDATA ?? 'C:\\ProgramData', 'quorum-kiosk', 'unattended.json')
@@ -85,7 +84,6 @@ function isSameKiosk(before: Installation | null, { site, kiosk }: Provisioning)
   return before?.site === site.site && before.kiosk === kiosk;
 }
 
-/** The files and choices of an unattended setup. */
 export interface UnattendedSource {
   readonly provisioning: string;
   readonly codeFile: string;
@@ -145,7 +143,6 @@ export async function openOwn(text: string, code: string, packed: SiteFile | nul
   return refused(localized('packed_for_other_site', opened.value.site.site, packed.site));
 }
 
-/** Runs an unattended setup. */
 export async function installUnattended(
   { provisioning, codeFile, choices }: UnattendedSource,
   home?: string,

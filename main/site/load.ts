@@ -17,7 +17,6 @@ export interface Bundle {
   readonly ca: string;
 }
 
-/** The file names of a bundle. */
 export const BUNDLE_FILES = { key: 'kiosk.key', cert: 'kiosk.crt', ca: 'ca.crt' } as const;
 
 export function refused(why: string | LocalizedMessage): { readonly ok: false; readonly message: string; readonly said: LocalizedMessage } {
@@ -56,7 +55,6 @@ export function parseSiteText(file: string, text: string): Result<SiteFile> {
   return refused(`the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);
 }
 
-/** The kiosk's entry in the site file. */
 export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<KioskSpec> {
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
@@ -82,7 +80,7 @@ export async function loadBundle(siteFolder: string, kiosk: KioskId, uid?: strin
   return problem === null ? { ok: true, value: bundle } : refused(problem);
 }
 
-/** What is wrong with a bundle; null for nothing. */
+/** Returns a description of what is wrong with a bundle, or null if it is valid. */
 export function checkBundle(folder: string, kiosk: KioskId, bundle: Bundle, now: Date | null, uid?: string): string | null {
   const copy = filesAnew(folder, 'copy the whole bundle from where the site was made');
   const certificate = readCertificate(bundle.cert);
@@ -148,7 +146,6 @@ function readCertificate(pem: string): X509Certificate | null {
   }
 }
 
-/** A part of a certificate's subject. Node gives it as lines like CN=kiosk-2. */
 /** Returns one field of a certificate's subject; null if it is absent. */
 export function subjectPart(certificate: X509Certificate, part: 'CN' | 'OU'): string | null {
   const line = certificate.subject.split('\n').find((other) => other.startsWith(`${part}=`));

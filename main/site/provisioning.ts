@@ -65,7 +65,6 @@ function label({ format, version, site, uid, kiosk, name }: ProvisioningHeader, 
   return Buffer.from(JSON.stringify([format, version, site, uid, kiosk, name, cost, salt]));
 }
 
-/** Collects the contents for one kiosk. */
 export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Promise<Result<Provisioning>> {
   const site = await loadSite(siteFileIn(siteFolder));
   if (!site.ok) return site;
@@ -93,7 +92,6 @@ export async function gatherProvisioning(siteFolder: string, kiosk: KioskId): Pr
   };
 }
 
-/** Encrypts the contents with a code. */
 export async function sealProvisioning(contents: Provisioning, code: string): Promise<string> {
   const { site, kiosk } = contents;
   const header: ProvisioningHeader = {

@@ -9,7 +9,7 @@ export function isInstalled(): boolean {
   return process.versions.electron !== undefined && (process.defaultApp !== true || process.argv.includes('--installed'));
 }
 
-/** How to call a program here. */
+/** Returns the command line that runs one of the tools, in a checkout or in an installation. */
 export function ownCommand(program: string): string {
   if (!isInstalled()) return `npm run ${program} --`;
   return program === 'kiosk' ? 'quorum-kiosk' : `quorum-kiosk-tool ${program}`;
@@ -27,7 +27,7 @@ export function filesAnew(file: string, copy: string): string {
   return provisioned ? `bring this kiosk a new provisioning file: ${PROVISION}` : copy;
 }
 
-/** How a kiosk gets a new certificate. */
+/** Returns the instructions for renewing a kiosk's certificate. */
 export function renewal(kiosk: number): string {
   const renew = `where the site was made: ${ownCommand('site')} renew <folder> --kiosk ${kiosk}`;
   if (!isInstalled()) return `${renew}; then copy certificates/kiosk-${kiosk} here`;

@@ -45,7 +45,6 @@ export async function renewSite({ folder, kiosk, days }: RenewOptions): Promise<
 export interface Revoked {
   /** Number of the kiosk's certificates. All of them are now revoked. */
   readonly certificates: number;
-  /** The remaining kiosks. */
   readonly others: readonly KioskId[];
 }
 

@@ -88,21 +88,8 @@ describe('create', () => {
   });
 
   it('accepts every option', async () => {
-    const options = [
-      '--kiosks',
-      '2',
-      '--members',
-      '1',
-      '--host',
-      'till.example',
-      '--base-port',
-      '9000',
-      '--currency=EUR',
-      '--time-zone=Europe/Berlin',
-      '--event',
-      'a=5',
-      '--event=b=7:250',
-    ];
+    const kioskOptions = ['--kiosks', '2', '--members', '1', '--host', 'till.example', '--base-port', '9000'];
+const options = [...kioskOptions, '--currency=EUR', '--time-zone=Europe/Berlin', '--event', 'a=5', '--event=b=7:250'];
     expect(await run('create', '--site', 'arena', ...options, folder)).toMatchObject({ status: 0 });
     const site = await readSite(folder);
     expect(site.kiosks.map(({ host, port }) => `${host}:${port}`)).toEqual(['till.example:9000', 'till.example:9001']);

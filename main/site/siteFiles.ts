@@ -37,7 +37,6 @@ export async function readSiteFiles(sitePath: string, kiosk: KioskId): Promise<R
 }
 
 export interface SiteFilesDeps {
-  /** The kiosk's certificate was renewed. */
   readonly onRenewed: (bundle: Bundle) => void;
   /** The site file revokes more certificates. */
   readonly onRevoked: () => void;
@@ -74,7 +73,6 @@ export class SiteFiles {
     return this.files.ticketKey;
   }
 
-  /** Whether the site file revokes the certificate with this serial number. */
   isRevoked(serial: string): boolean {
     return this.site.revoked?.includes(serial) === true;
   }

@@ -4,7 +4,6 @@ import type { Message } from '../log/messages';
 
 export interface ChosenPrintersDeps {
   readonly self: KioskId;
-  /** The kiosks that are linked now. */
   readonly linked: () => readonly KioskId[];
   readonly send: (to: KioskId, message: Message) => void;
   /** A kiosk has another printer, or its state changed. */
@@ -22,7 +21,6 @@ export class ChosenPrinters {
     return this.known.get(kiosk) ?? null;
   }
 
-  /** Sets this kiosk's own printer. */
   tell(printer: ChosenPrinter): void {
     if (!this.take(this.deps.self, printer)) return;
     for (const kiosk of this.deps.linked()) this.deps.send(kiosk, { t: 'printer', ...printer });
@@ -37,7 +35,7 @@ export class ChosenPrinters {
     this.known.delete(kiosk);
   }
 
-  /** @returns whether the message was about a printer */
+  /** Handles a `printer` message. Returns false for any other message. */
   onMessage(from: KioskId, message: Message): boolean {
     if (message.t !== 'printer') return false;
     this.take(from, { label: message.label, state: message.state });

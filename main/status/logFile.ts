@@ -3,7 +3,7 @@ import { appendFile, chmod, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder } from '../storage/files';
 
-/** Beside the journal. It stays when the data are set aside. */
+/** The log folder inside the data folder. It is not moved when the data are quarantined. */
 export const LOG_FOLDER = 'logs';
 const CURRENT = 'kiosk.log';
 /** A log file is rotated at this size; this many older ones are kept. */
@@ -16,7 +16,6 @@ export const LOGS_KEPT = 5;
 export class LogFile {
   private readonly folder: string;
   private readonly waiting: string[] = [];
-  /** The line that is being written. */
   private current: string | null = null;
   private isWriting = false;
 
@@ -30,7 +29,7 @@ export class LogFile {
     if (!this.isWriting) void this.writeWaiting();
   }
 
-  /** Takes out the lines that are not known to be in the file, oldest first. */
+  /** Drains the queue, and returns all lines that may not be in the file yet, oldest first. */
   take(): readonly string[] {
     return [...(this.current === null ? [] : [this.current]), ...this.waiting.splice(0)];
   }
@@ -43,7 +42,7 @@ export class LogFile {
       mkdirSync(this.folder, { recursive: true, mode: FOLDER_MODE });
       appendFileSync(this.filePath(CURRENT), `${lines.join('\n')}\n`, { mode: FILE_MODE });
     } catch {
-      // There is nobody left to tell.
+      // The process is exiting, so there is nowhere to report the error.
     }
   }
 

@@ -19,7 +19,6 @@ export class Meter {
 
   constructor(private readonly startedAt: number) {}
 
-  /** Counts a response that took `ms`. */
   record(response: Response, ms: number): void {
     // Operations and outcomes are few, so the maps stay small.
     const outcomes = this.responses.get(response.op) ?? new Map<string, number>();
@@ -115,7 +114,6 @@ function familyText({ name, help, type, samples }: Family): string {
   return `# HELP ${full} ${help}\n# TYPE ${full} ${type}\n${lines.join('')}`;
 }
 
-/** Escapes a label's value. */
 function escaped(text: string): string {
   return text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
 }

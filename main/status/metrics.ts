@@ -6,7 +6,6 @@ import type { MetricsAddress } from './metricsAddress';
 /** A scraper needs one or two connections. */
 const CONNECTIONS_MAX = 8;
 const TIMEOUT_MS = 5_000;
-/** The time between two attempts to listen. */
 const RETRY_MS = 2_000;
 const HEAD_BYTES = 4_096;
 

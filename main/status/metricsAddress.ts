@@ -1,4 +1,3 @@
-/** Where metrics are served. Off by default. */
 export interface MetricsAddress {
   readonly host: string;
   readonly port: number;

@@ -11,7 +11,7 @@ import { numbersOfReserve, type Tickets } from '../tickets';
 /** An alarm ends when its cause is remedied, or after this time. For a ticket sold twice, the event must also be over. */
 const ALARM_MS = 24 * 60 * 60 * 1_000;
 
-/** The reserves that have numbers, by kiosk. @param running this kiosk, and those that are linked with it */
+/** Returns the non-empty reserves, ordered by kiosk. `running` lists this kiosk and its linked peers. */
 export function reserveViews(tickets: Tickets, running: readonly Identity[]): readonly ReserveView[] {
   const views = tickets.reserves.all.map((reserve): ReserveView => {
     const { id, kiosk, incarnation, since, state } = reserve;
@@ -21,12 +21,11 @@ export function reserveViews(tickets: Tickets, running: readonly Identity[]): re
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }
 
-/** Returns the reserves as this kiosk sees them now. */
 export function currentReserves(driver: Driver): readonly ReserveView[] {
   return reserveViews(driver.engine.tickets, [driver.engine.config.self, ...driver.view().peers]);
 }
 
-/** What somebody still has to do about reserves and their sales. */
+/** Returns the unresolved problems with reserves and offline sales. */
 export function reserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   return [
     ...tickets.reserves.alarms

@@ -47,12 +47,11 @@ export class Status {
     private readonly requests: { readonly session: ClerkSession; readonly actions: Actions },
   ) {}
 
-  /** The kiosk begins to link with the others. */
   onOpen(): void {
     this.startingUntil = Math.min(this.startingUntil, performance.now() + STARTING_MS);
   }
 
-  /** The engine has made a step. The screen shows at once if the kiosk starts or stops selling. */
+  /** Updates the view after an engine step, immediately if the kiosk has started or stopped selling. */
   onStep(): void {
     const { engine, feed } = this.deps;
     const { selling } = engine;
@@ -139,7 +138,7 @@ function clockWarning(offMs: number): LocalizedMessage | null {
     : localized('clock_behind', Math.floor(minutes / 60), minutes % 60);
 }
 
-/** What a site file says about currency, time zone and place, if the log says something else; null if they agree. */
+/** Returns a warning if the site file and the log disagree on currency, time zone or place, and otherwise null. */
 export function localityWarning(file: Locality, log: Locality | null): LocalizedMessage | null {
   const values = (locality: Locality) => Object.values(pickLocality(locality));
   const [own, agreed] = [values(file), values(log ?? file)];

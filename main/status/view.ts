@@ -10,7 +10,6 @@ import type { Addresses } from '../mesh/addresses';
 import { APP_VERSION } from '../version';
 import type { ChosenPrinters } from './chosenPrinters';
 
-/** The runtime of this kiosk. */
 export const RUNTIME = process.versions.electron === undefined ? `node ${process.versions.node}` : `electron ${process.versions.electron}`;
 
 /** The time since a peer was heard is shown in seconds, then minutes, so that the screen of a quiet site rarely changes. */
@@ -25,13 +24,13 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'u
   readonly events: readonly EventState[];
   readonly addresses: Addresses;
   readonly printers: Pick<ChosenPrinters, 'of'>;
-  /** Time since an unlinked kiosk was last heard; null for never. */
+  /** Returns the time since a disconnected kiosk was last heard, or null if it never was. */
   readonly awayMs: (kiosk: KioskId) => number | null;
   readonly problem: LocalizedMessage | null;
   /** The kiosk has just started and has not been able to sell yet. */
   readonly starting: boolean;
   readonly session: SessionView;
-  /** Others say that this kiosk was removed from the site. */
+  /** The slot at which this kiosk was removed, according to its peers. */
   readonly reportedRemovedFrom: number | null;
   readonly certificate: CertificateView;
   /** Why this kiosk can't reach the others, if known. */
@@ -41,7 +40,6 @@ export interface ViewSources extends Pick<KioskView, 'reserves' | 'reserve' | 'u
   readonly warnings: readonly LocalizedMessage[];
 }
 
-/** Everything on the screen, without the version number. */
 export function buildView(sources: ViewSources): Omit<KioskView, 'version'> {
   const { replica, site, locality, self, events, problem } = sources;
   const reached = reachedMembers(replica, self.id);
@@ -94,19 +92,13 @@ function reachedMembers(replica: EngineView, self: number): readonly number[] {
 
 /** @param reached the members reached, this kiosk included if it is one */
 export function classifyConnection(
-  {
-    replica,
-    self,
-    problem,
-    starting,
-    reportedRemovedFrom,
-    early,
-  }: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
-  reached: readonly number[],
+  sources: Pick<ViewSources, 'replica' | 'self' | 'problem' | 'starting' | 'reportedRemovedFrom' | 'early'>,
+reached: readonly number[],
 ): Connection {
-  if (problem !== null) return 'cut_off';
+const { replica, self, problem, starting, reportedRemovedFrom, early } = sources;
+if (problem !== null) return 'cut_off';
   if (replica.canPropose && replica.role !== 'removed' && !early) return 'selling';
-  // Say at once what is certain: initial members that disagree, or a removed kiosk.
+  // A removal or a disagreement among the initial members is shown immediately, even during startup.
   const sure = replica.role === 'removed' || reportedRemovedFrom !== null || replica.bootstrap?.kind === 'disagreement';
   if (starting && !sure) return 'starting';
   const others = replica.members.length > 0 ? reached.filter((kiosk) => kiosk !== self.id) : replica.connected;

@@ -29,7 +29,6 @@ export class ViewFeed {
     return () => this.changes.off('change', listener);
   }
 
-  /** Reports that the view may have changed. */
   changed(): void {
     if (this.timer === undefined && this.changes.listenerCount('change') > 0) this.timer = setTimeout(() => this.publish(), this.delayMs);
   }

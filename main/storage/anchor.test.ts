@@ -25,7 +25,6 @@ vi.mock('node:fs/promises', async (original) => {
 let root: string;
 const at = (...names: string[]) => path.join(root, ...names);
 
-/** Starts and stops the kiosk of a machine, and returns its incarnation. */
 async function run(machine: string): Promise<string> {
   const store = await Store.open({ folder: at(machine, 'data'), marksFolder: at(machine, 'state'), kiosk: 1, uid: 'uid00000' });
   await store.append([{ t: 'chosen', slot: 1 }]);

@@ -16,9 +16,8 @@ const FILE_BYTES = 1024 * 1024;
 const FILE_ENTRIES = 4_096;
 /** The initial size of the buffer that mirrors the open file. It doubles whenever it is full. */
 const FIRST_BYTES = 64 * 1024;
-/** Read errors that mean the data are lost. */
+/** Error codes that mean a file's data are lost. */
 const LOST: ReadonlySet<string> = new Set(['ENOENT', 'EIO']);
-/** How many recently read files are cached in memory. */
 const CACHED_FILES = 2;
 
 interface Sealed {
@@ -42,7 +41,7 @@ class OpenFile {
     public bytes: Buffer,
   ) {}
 
-  /** The newest slot in it; if it is empty, the slot before its first. */
+  /** The last slot in the file, or `first - 1` if the file is empty. */
   get last(): Slot {
     return this.first + this.starts.length - 1;
   }
@@ -86,7 +85,6 @@ export class Archive {
   private readonly folder: string;
   private sealed: Sealed[] = [];
   private current: OpenFile | null = null;
-  /** Buffer for the next open file. */
   private spare: Buffer = Buffer.allocUnsafeSlow(FIRST_BYTES);
   private readonly cache = new Map<string, readonly AppliedEntry[]>();
   /** The newest slot when the archive was opened. */
@@ -114,7 +112,7 @@ export class Archive {
     return archive;
   }
 
-  /** The newest slot; 0 for none. */
+  /** The last archived slot, or 0 if the archive is empty. */
   get last(): Slot {
     return this.current?.last ?? this.sealed.at(-1)?.last ?? 0;
   }
@@ -179,7 +177,7 @@ export class Archive {
     const last = entries.at(-1)!.slot;
     invariant(last - first + 1 === entries.length, 'inserted history must not have a gap');
     try {
-      // The open file ends where a snapshot replaced the log.
+      // The new entries come after the open file, which therefore can't be appended to any more.
       if (this.current !== null && this.last < first) await this.seal();
       await this.writeSealed({ first, last }, entries);
     } catch (error) {
@@ -312,9 +310,7 @@ function openName(first: Slot): string {
   return `${digits(first)}-open.db`;
 }
 
-/** Why `readArchive` stopped. */
 export type ArchiveEnd =
-  /** Everything was read. */
   | { readonly kind: 'end' }
   /** Slots up to `last` are missing; later ones exist. */
   | { readonly kind: 'gap'; readonly last: Slot }
@@ -345,7 +341,7 @@ export async function* readArchive(data: string): AsyncGenerator<AppliedEntry, A
       return later.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...later) - 1 };
     }
     const bytes = await readWhole(path.join(folder, file.name)).catch(nullIfMissing);
-    // It was renamed, or replaced by a peer's copy.
+    // The file was sealed or replaced since the folder was listed.
     if (bytes === null) continue;
     let at = file.first;
     const { payloads, tail } = scan(bytes);

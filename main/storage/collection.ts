@@ -6,7 +6,7 @@ import { DataFile, type Document } from './dataFile';
 import { FOLDER_MODE, fileSize, makeFolder, syncFile, syncFolder, watchWrite, writeDurably } from './files';
 import { encodeLines, intactPayload, scan } from './line';
 
-/** A file is loaded again, which compacts it, when it has grown to twice its size plus this much. */
+/** The file is compacted once it has grown to twice its size after the last compaction, plus this much. */
 const SLACK_BYTES = 64 * 1024;
 
 export interface CollectionOptions<T> {

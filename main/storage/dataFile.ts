@@ -31,7 +31,6 @@ function toEntry(document: Document): Entry {
  * overlap. After a failure the object must not be used again: NeDB keeps the change in memory, and the file may end in half a line.
  */
 export class DataFile {
-  /** The length of the file. */
   bytes = 0;
   lines = 0;
   private store!: ReturnType<typeof Datastore.create>;

@@ -1,6 +1,5 @@
 import { AppError, type FileWork, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 
-/** The reasons why a data folder can't be used. */
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'newer' | 'io';
 
 /** A storage failure. Its message is one sentence that a clerk can read out on the phone, and names one remedy. */

@@ -12,8 +12,8 @@ const BUSY = ['EPERM', 'EACCES', 'EBUSY'];
 const BUSY_WAITS_MS = [10, 20, 50, 100, 200, 500, 1_000];
 
 /**
- * Size of a file in bytes; null only if it does not exist. Any other error is thrown: NeDB would create an empty journal in place
- * of one that it can't read.
+ * Returns the size of a file, or null if it does not exist. Other errors are thrown, so that NeDB never replaces an unreadable journal with
+ * an empty one.
  */
 export async function fileSize(file: string): Promise<number | null> {
   return (await stat(file).catch(nullIfMissing))?.size ?? null;

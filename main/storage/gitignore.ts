@@ -23,7 +23,7 @@ export async function ignoreInGit(folder: string, patterns: readonly string[]): 
 
 /**
  * Makes git ignore a whole folder if it holds only this program's files, and otherwise only those files.
- * @param own the names of those files; a trailing `*` is a wildcard
+ * @param ownNames the names of those files; a trailing `*` is a wildcard
  */
 export async function ignoreFolderInGit(folder: string, own: readonly string[]): Promise<void> {
   const isOwn = (name: string) =>

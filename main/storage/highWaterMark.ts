@@ -26,7 +26,7 @@ export class HighWaterMark {
 
   private constructor(private handle: FileHandle | null) {}
 
-  /** Reads the mark of an incarnation. `folder` holds the marks, and `data` is the data folder. */
+  /** Reads the mark of an incarnation. `folder` holds the marks, and `dataFolder` is the data folder. */
   static async read(folder: string, data: string, incarnation: Incarnation): Promise<MarkReading> {
     const all = await Promise.all(markFiles(folder, data, incarnation).map(readFrom));
     return all.reduce((best, other) => (other.last > best.last ? other : best));
@@ -58,7 +58,7 @@ export class HighWaterMark {
   }
 
   private async flush(): Promise<void> {
-    // The vote that waited for this record leaves first.
+    // Yield first, so that the vote that was waiting for this record is sent without delay.
     await setImmediate();
     try {
       while (this.next > 0) {
@@ -87,7 +87,6 @@ export async function recordHasSales(folder: string, data: string, uid: string):
   }
 }
 
-/** Whether this machine has ever held sales of the site. */
 export async function hadSales(folder: string, data: string, uid: string): Promise<boolean> {
   const sizes = await Promise.all(markFiles(folder, data, salesMarkName(uid)).map((file) => fileSize(file).catch(() => null)));
   return sizes.some((size) => size !== null);

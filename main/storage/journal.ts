@@ -33,7 +33,7 @@ const headSchema = z.strictObject({
   promised: ballotSchema,
   signed: bootstrapSchema.nullable(),
   chosen: z.int().min(0),
-  /** Last _id before this segment. */
+  /** The `_id` of the last record before this segment. */
   last: z.int().min(0),
   /** Slot of the snapshot below the journal; 0 for none. */
   snapshot: z.int().min(0),
@@ -44,7 +44,6 @@ const headSchema = z.strictObject({
 });
 export type Head = z.infer<typeof headSchema>;
 
-/** The owner of a journal, and its folder. */
 export interface JournalOwner {
   readonly folder: string;
   readonly kiosk: KioskId;
@@ -70,7 +69,6 @@ export class JournalSummary {
 /** What the store needs to know to decide when a segment can be deleted. */
 export interface SegmentInfo {
   readonly number: number;
-  /** The highest slot of its entries. */
   highest: Slot;
 }
 
@@ -179,7 +177,7 @@ export class JournalReader {
   }
 }
 
-/** The slot of the record's entry; 0 for none. */
+/** Returns the slot of an `accept` or `learn` record, and 0 for other records. */
 export function recordSlot(record: JournalRecord): Slot {
   return record.t === 'accept' || record.t === 'learn' ? record.slot : 0;
 }

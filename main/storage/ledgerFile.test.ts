@@ -68,7 +68,7 @@ describe('the ledger', () => {
   type Change = () => Promise<unknown>;
   const highWaterMark = () => path.join(root, 'state', incarnation);
   const unchanged = async () => {};
-  const marksFolder: Record<string, Change> = {
+  const markChanges: Record<string, Change> = {
     current: unchanged,
     missing: () => rm(highWaterMark()),
     damaged: () => writeFile(highWaterMark(), '\0\0'),
@@ -91,7 +91,7 @@ describe('the ledger', () => {
 
   for (const [folderIs, changeFolder] of Object.entries(folders))
     for (const [counterIs, changeCounter] of Object.entries(counters))
-      for (const [markIs, changeMark] of Object.entries(marksFolder)) {
+      for (const [markIs, changeMark] of Object.entries(markChanges)) {
         const name = `${folderIs} folder, ${counterIs} counter, ${markIs} witness`;
         const loses = KEEPS_ALL.test(name) ? 'nothing' : KEEPS_VOTE.test(name) ? 'reserve' : 'vote';
         it(`${name}: loses ${loses}`, async () => {

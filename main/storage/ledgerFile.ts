@@ -23,14 +23,11 @@ export async function readLedger(file: string) {
   const ids = new Set(documents.map(({ _id }) => Number(_id)));
   const last = Number(documents.at(-1)?._id ?? 0);
   const missing = Array.from({ length: last }, (_, index) => index + 1).filter((id) => !ids.has(id));
-  if (
-    tail === 'damaged' &&
-    !bytes
-      .toString('latin1')
-      .trimEnd()
-      .endsWith(intact.at(-1) ?? '\n')
-  )
-    missing.push(last + 1);
+  const endsIntact = () => {
+const text = bytes.toString('latin1').trimEnd();
+return text.endsWith(intact.at(-1) ?? '\n');
+};
+if (tail === 'damaged' && !endsIntact()) missing.push(last + 1);
   const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
   return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing, goodBytes, bytes };
 }
@@ -99,7 +96,7 @@ export class LedgerFile {
   }
 
   private async write(records: readonly LedgerRecord[]): Promise<void> {
-    // The counter comes first: a ledger without one is not trusted.
+    // Create the counter first, because a ledger without one is not trusted.
     const counter = await this.ensureCounter();
     this.data ??= await openLog(this.file, 0);
     const first = this.data.lines + 1;

@@ -21,7 +21,6 @@ function hex(value: number): string {
   return value.toString(16).padStart(FIELD, '0');
 }
 
-/** Length of a payload's line, newline included. */
 export function lineBytes(payload: string): number {
   return HEADER_BYTES + payload.length + 1;
 }
@@ -48,7 +47,7 @@ export function writeLine(bytes: Buffer, at: number, payload: string, remaining:
   return end;
 }
 
-/** The lines of several payloads, each an append group of its own. */
+/** Encodes each payload as a line that forms its own append group. */
 export function encodeLines(payloads: readonly string[]): Buffer {
   const lines = Buffer.allocUnsafe(payloads.reduce((sum, payload) => sum + lineBytes(payload), 0));
   let at = 0;

@@ -16,14 +16,12 @@ skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, whic
 
 const SEEDS = Number(process.env.QK_SEEDS ?? 200);
 const FIRST = Number(process.env.QK_FIRST_SEED ?? 1_000);
-/** The number of times that each kiosk is started, used and stopped. */
 const RUNS = 12;
 const OPTIONS = { folder: `${MOUNT}/kiosk-1`, marksFolder: `${MOUNT}/marks`, kiosk: 1, uid: 'uid00000' };
 const HASH = 'a'.repeat(64);
 /** This entry is large enough to fill a whole archive file. */
 const LARGE = { slot: 50, hash: HASH.padEnd(2 ** 20) };
 
-/** Returns the entry that is chosen in a slot. It is always the same. */
 function entry(slot: Slot): AppliedEntry {
   const hash = slot === LARGE.slot ? LARGE.hash : `hash of ${slot}`;
   return { slot, ballot: ballot(1), value: { kind: 'version', version: slot }, results: [], hash };

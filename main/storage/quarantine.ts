@@ -4,19 +4,18 @@ import { tryParseJson } from '../json';
 import { FOLDER_MODE, fileSize, syncFolder, writeDurably } from './files';
 import { GITIGNORE } from './gitignore';
 
-/** A file that says why the data beside it must not be used again. */
+/** A marker file that records why the data in its folder must not be used again. */
 export const RETIRED = 'journal.retired';
 export const QUARANTINE_FOLDER = 'aside';
 /** The entries that are not moved into quarantine: earlier quarantines, the address for local clients, and log files. */
 const KEPT_IN_PLACE = new Set([QUARANTINE_FOLDER, GITIGNORE, 'endpoint', 'logs']);
 
-/** Durably marks the data in the folder as not to be used again. */
 export async function retire(folder: string, reason: string): Promise<void> {
   if (await readRetirement(folder)) return;
   await writeDurably(path.join(folder, RETIRED), `${JSON.stringify({ reason })}\n`);
 }
 
-/** Why the data in the folder must not be used again, or null. */
+/** Returns the reason why the folder was retired, or null if it was not. */
 export async function readRetirement(folder: string): Promise<string | null> {
   const file = path.join(folder, RETIRED);
   if ((await fileSize(file)) === null) return null;

@@ -12,7 +12,6 @@ import { encodeLines, scan } from './line';
 const FOLDER = 'snapshot';
 const MANIFEST_NAME = /^manifest-\d{12}\.db$/;
 const PART_NAME = /^part-\d{12}-\d{5}\.bin$/;
-/** Parts read at a time. */
 const READS = 16;
 
 /** The one record of a manifest: the slot of the snapshot, and its parts in order. */
@@ -113,7 +112,6 @@ export class SnapshotFolder {
     return { kind: part.kind, bytes };
   }
 
-  /** Removes files that the newest snapshot does not need. */
   private async removeUnused(manifest: Manifest): Promise<void> {
     const needed = new Set([path.basename(this.manifestFile(manifest.slot)), ...manifest.parts.map(({ file }) => file)]);
     for (const name of await readdir(this.folder)) if (!needed.has(name)) await rm(path.join(this.folder, name), { force: true });

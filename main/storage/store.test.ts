@@ -27,7 +27,6 @@ function accept(slot: number, clerk = 'ann'): JournalRecord {
   return { t: 'accept', slot, ballot: ballot(slot), chosen: slot - 1, value: batch(buy(`r${slot}`, '1 demo', { clerk })) };
 }
 
-/** Writes groups of records, closes the store, and returns the records. */
 async function fill(groups: readonly (readonly JournalRecord[])[]): Promise<JournalRecord[]> {
   const store = await Store.open(options);
   for (const group of groups) await store.append(group);
@@ -56,7 +55,6 @@ async function expectRejoin(before: string, reason: RegExp): Promise<void> {
   expect(store.incarnation).not.toBe(before);
   expect(store.takeState()).toMatchObject({ snapshot: null, records: [] });
   await store.close();
-  // All files are kept.
   const kept = await readdir(path.join(options.folder, 'aside'));
   expect(kept.length).toBeGreaterThan(0);
   const again = await reopen();

@@ -42,7 +42,6 @@ const CONTENTS =
     ' ',
   );
 const INCARNATION_BYTES = 8;
-/** Size of the pages in which the history is read. */
 const APPLIED_BYTES = 512 * 1024;
 
 export interface StoreOptions extends JournalOwner {
@@ -52,7 +51,6 @@ export interface StoreOptions extends JournalOwner {
   readonly marksFolder: string;
 }
 
-/** The open files of a data folder, apart from the journal. */
 interface Files {
   readonly lock: Lock;
   readonly snapshots: SnapshotFolder;
@@ -279,7 +277,6 @@ async function hasChosenEntries(options: StoreOptions): Promise<boolean> {
   }
 }
 
-/** Numbers of the journal's segments, ascending. */
 async function listSegments(folder: string): Promise<number[]> {
   return (await readdir(folder))
     .map((name) => SEGMENT_NAME.exec(name)?.[1])

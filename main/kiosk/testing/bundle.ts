@@ -4,7 +4,7 @@ import { build } from 'vite';
 
 const ROOT = path.resolve(import.meta.dirname, '../../..');
 
-/** A change of the sources: in this file, the first text becomes the second one. */
+/** A source patch that replaces `from` with `to` in `file`. */
 export type Change = readonly [file: string, from: string, to: string];
 
 /** Bundles the command-line program of the current sources into `folder`, as one minified file, cli.js, that needs nothing else. */

@@ -11,7 +11,7 @@ export async function saleSecret(site: Site, kiosk: number, requestId: string): 
   return Number(new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'))![1]);
 }
 
-/** All files of a running kiosk. It may rename one while they are read; then they are read again. */
+/** Reads all files in a folder. It retries on errors, because a running kiosk may rename a file meanwhile. */
 async function textsIn(folder: string, triesLeft = 10): Promise<readonly string[]> {
   const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   try {
@@ -22,7 +22,6 @@ async function textsIn(folder: string, triesLeft = 10): Promise<readonly string[
   }
 }
 
-/** The text of a ticket's QR code, signed with the site's key. */
 export async function encodeTicket(site: Site, ticket: TicketCode): Promise<string> {
   const { uid } = await site.readSite();
   const key = await loadTicketKey(site.siteFolder, 1, uid);

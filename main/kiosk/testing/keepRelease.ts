@@ -36,7 +36,7 @@ export async function keepRelease(): Promise<void> {
   }
 }
 
-/** Lets the kiosks sell. @returns what they say of it */
+/** Runs a workload on the site, and returns the responses that later versions must reproduce. */
 async function history(site: Site, hasty: string, release: string): Promise<RecordedResponses> {
   site.programs = hasty;
   await open(site);
@@ -51,7 +51,7 @@ async function history(site: Site, hasty: string, release: string): Promise<Reco
   await site.end(GUEST);
   await close(site);
 
-  // The snapshot does not have what follows.
+  // The remaining commands come after the last snapshot, so they are replayed from the journal.
   site.programs = release;
   await open(site);
   await officeDay(site, 3, 'third');
@@ -72,7 +72,7 @@ async function history(site: Site, hasty: string, release: string): Promise<Reco
   return { show: { state, log }, refunds, code };
 }
 
-/** Prints which fields no command has. @throws if a command is missing */
+/** Prints the schema fields that no logged command uses. @throws if a whole command is unused */
 async function checkCommands(data: string): Promise<void> {
   const used = new Set<string>();
   for await (const { value } of readArchive(data) as AsyncGenerator<AppliedEntry>)

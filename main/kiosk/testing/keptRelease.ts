@@ -34,7 +34,7 @@ function dataFile(version: string): string {
   return path.join(FOLDER, `data-${version}.json.br`);
 }
 
-/** What the release said of its data. */
+/** The responses that a release gave for its data. */
 export interface RecordedResponses {
   readonly show: Pick<ShowResponse, 'state' | 'log'>;
   readonly refunds: RefundsResponse;
@@ -88,7 +88,7 @@ export async function keptData(folder: string, version = RELEASES[0]!): Promise<
   return rest;
 }
 
-/** Otherwise the data would be refused: as a copy, or because an earlier test has sold with them. */
+/** Rewrites a folder's marker and deletes its high-water marks, so that the store does not reject the folder as a copy. */
 async function mark(file: string, owner: { readonly incarnation: string }): Promise<void> {
   const anchor = await ensureAnchor(file);
   await writeDurably(file, (made) => JSON.stringify({ ...owner, made, anchor }));

@@ -60,7 +60,7 @@ export async function officeDay(site: Site, kiosk: number, name: string): Promis
   await say(`payment ${match.sale} cash=2,card`);
   await ask({ op: 'payment', sale: match.sale, payment: { kind: 'cash', given: 2_000 } });
 
-  // Of the first hold one ticket is left.
+  // One ticket of the first hold stays unsold.
   const { hold } = await say<HoldResponse>(`hold 3 ${gala} --until 2090-11-28T18:30:00-08:00 --for Smith`);
   await buy(`2 ${gala} --hold ${hold}`);
   const other = await say<HoldResponse>(`hold 1 ${gala} --until 2090-11-28T18:30:00-08:00 --for Jones`);

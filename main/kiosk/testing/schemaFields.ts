@@ -22,7 +22,7 @@ export function fieldsOf(schema: z.core.$ZodType, path: string): readonly string
   }
 }
 
-/** The same for a value. */
+/** Like `fieldsOf`, but lists the fields that are present in a value. */
 export function fieldsIn(value: unknown, path: string): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((item) => fieldsIn(item, path));
   if (typeof value !== 'object' || value === null) return [`${path}=${String(value)}`];

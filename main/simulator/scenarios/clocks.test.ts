@@ -4,7 +4,6 @@ import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
 const HOUR_MS = 60 * 60 * 1_000;
 
-/** Tests the site's common time while the kiosks' clocks are wrong. */
 
 describe.each(SEEDS)('clocks, seed %i', (seed) => {
   const timeOf = (site: ReturnType<typeof openSite>) => Math.round((site.kiosk(1).tickets.now - EPOCH_MS) / HOUR_MS);

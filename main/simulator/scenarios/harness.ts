@@ -12,7 +12,6 @@ export function openSite(seed: number, options: Partial<SiteOptions> = {}): Site
   return site;
 }
 
-/** Waits for the final answer and returns it. */
 export function awaitResult(site: Site, asked: ClientRequest, withinMs = 10_000) {
   expect(
     site.until(() => asked.result !== null, withinMs),
@@ -28,7 +27,6 @@ export function awaitConvergence(site: Site, withinMs = 10_000): void {
   ).toBe(true);
 }
 
-/** Adds kiosks one after another, and waits until each is a member. */
 export function addKiosks(site: Site, at: number, kiosks: readonly number[]): void {
   for (const kiosk of kiosks) {
     expect(awaitResult(site, site.change(at, 'add', kiosk))).toMatchObject({ ok: true });

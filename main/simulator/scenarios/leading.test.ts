@@ -126,22 +126,10 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
   });
 
   it('S34: commands of a new version are proposed once all members understand them; an old kiosk stops and says so', () => {
-    const mixed = openSite(seed, {
-      supports: new Map([
-        [1, 2],
-        [2, 2],
-      ]),
-    });
+    const mixed = openSite(seed, { supports: new Map([1, 2].map((id) => [id, 2])) });
     for (let sale = 0; sale < 5; sale += 1) awaitResult(mixed, mixed.buy(1, 1));
     expect(mixed.kiosk(1).tickets.commandsVersion).toBe(1);
-    const site = openSite(seed, {
-      kiosks: 4,
-      supports: new Map([
-        [1, 2],
-        [2, 2],
-        [3, 2],
-      ]),
-    });
+    const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, 2])) });
     awaitResult(site, site.buy(1, 1));
     expect(site.until(() => site.kiosk(1).tickets.commandsVersion === 2, 5_000)).toBe(true);
     expect(site.until(() => site.kiosk(4).stopped !== null, 5_000)).toBe(true);

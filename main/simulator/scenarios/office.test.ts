@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { PIN } from '../../tickets/fixtures';
 import { awaitConvergence, awaitResult, openSite, SEEDS } from './harness';
 
-/** Everything that a box office does besides selling, with faults. The checker follows every step. */
 
 describe.each(SEEDS)('the box office, seed %i', (seed) => {
   it('admits one person with a ticket that two doors scan at once, also if the leader dies meanwhile', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Site } from '../site';
 import { awaitResult, openSite, SEEDS } from './harness';
 
-/** Number of messages in ten seconds. */
+/** Runs the site for ten seconds, and returns the number of messages sent. */
 function traffic(site: Site): number {
   const sum = () => [...site.messageCounts.values()].reduce((all, count) => all + count, 0);
   const before = sum();

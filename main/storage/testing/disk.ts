@@ -12,7 +12,6 @@ const FIRST_DESCRIPTOR = 1_000_000;
 const EMPTY = Buffer.alloc(0);
 
 class File {
-  /** The contents that a read returns. */
   bytes: Buffer = EMPTY;
   /** The contents at the last sync, which survive a power cut. */
   synced: Buffer = EMPTY;
@@ -79,7 +78,6 @@ interface OpenFile {
   readonly appends: boolean;
 }
 
-/** The process is killed, or the disk reports an error. */
 export type Fault = 'kill' | 'EIO' | 'ENOSPC';
 
 /**
@@ -307,7 +305,6 @@ function systemError(code: string): NodeJS.ErrnoException {
 
 let disk: Disk;
 
-/** Makes this disk the one below MOUNT. */
 export function mount(next: Disk): void {
   disk = next;
 }
